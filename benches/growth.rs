@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
-use lockscope::run::Run;
+use lockscope_core::run::Run;
 use lockscope_lesson::draft_of_bytes;
 
 const ROUNDS: usize = 3;

@@ -9,10 +9,10 @@ use std::collections::BinaryHeap;
 use std::hint::black_box;
 use std::time::Instant;
 
-use lockscope::run::{ClientSpec, Compiled, Run, Scenario, compile};
-use lockscope::search::{ExhaustiveSearch, SearchGoal};
-use lockscope::sim::{EventId, Record};
-use lockscope::systems::{Locks, Registry};
+use lockscope_core::run::{ClientSpec, Compiled, Run, Scenario, compile};
+use lockscope_core::search::{ExhaustiveSearch, SearchGoal};
+use lockscope_core::sim::{EventId, Record};
+use lockscope_core::systems::{Locks, Registry};
 
 const ROUNDS: usize = 9;
 
@@ -153,7 +153,7 @@ fn judged() {
 fn searched() {
     let path =
         concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/lessons/05-lease-expiration.md");
-    let lesson = lockscope::lesson::read(path.as_ref()).expect("it is a lesson");
+    let lesson = lockscope_lesson::read(path.as_ref()).expect("it is a lesson");
     let compile = |edits: &[String]| compile(&lesson.scenario, edits, &Registry::standard());
     let (mut whole, mut tries, mut found) = (f64::MAX, f64::MAX, (0, 0));
     for _ in 0..ROUNDS * 3 {
@@ -176,7 +176,7 @@ fn searched() {
 /// Measures what a press in a lesson costs before any drawing.
 fn lesson(stem: &str, variant: &str) {
     let path = format!("{}/lessons/{stem}.md", env!("CARGO_MANIFEST_DIR"));
-    let lesson = lockscope::lesson::read(path.as_ref()).expect("it is a lesson");
+    let lesson = lockscope_lesson::read(path.as_ref()).expect("it is a lesson");
     let compiled = lesson.compile(variant, &[]).expect("the variant exists");
     let mut events = 0;
     let time = best(|| events = Run::of(compiled.clone()).record.events.len());
@@ -217,8 +217,8 @@ fn crowded() {
     let compiled = compile(&scenario, &[], &Registry::standard()).expect("the scenario is right");
     let run = Run::of(compiled.clone());
     let simulated = best(|| drop(black_box(Run::of(compiled.clone()))));
-    let layout = lockscope::diagram::Layout::default();
-    let drawn = best(|| drop(black_box(lockscope::diagram::layout(&run, &layout))));
+    let layout = lockscope_diagram::Layout::default();
+    let drawn = best(|| drop(black_box(lockscope_diagram::layout(&run, &layout))));
     println!(
         "50 clients, 5 servers   {:>8.0} ms simulated and judged, {:.0} ms laid out, {} events",
         simulated * 1e3,

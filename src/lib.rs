@@ -65,21 +65,15 @@
 //! for each of the three jobs above. Its manual describes the formats: `docs/lesson-format.md` has
 //! the keys of a scenario, `docs/programs.md` the clients' language, and `docs/edits.md` the faults.
 //!
-//! Earlier releases also published the page's state and the internals of the simulator. Those paths
-//! keep working, but are not documented here.
-#![allow(deprecated, reason = "what was released stays exported")]
+//! A field or method whose type has no page here serves Lockscope's own packages, and may change in
+//! any release. To read a run's events, use [`narrate::json`].
 
-// Every export is listed by name, so a package's new items stay out of the library.
-// `tests/released/api.txt` records everything that these lists reach.
-
+// The adversary searches on threads, which a browser lacks.
 #[cfg(not(target_arch = "wasm32"))]
 mod attack;
-mod released;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use attack::{Attacked, attack};
-#[doc(hidden)]
-pub use released::{conformance, documents, input, json, parallel, sandbox, search, site, sweep};
 
 /// Describes a scenario, compiles it with its edits, and simulates it.
 ///
@@ -99,9 +93,6 @@ pub mod run {
         ClientSpec, Compiled, ErrorPath, Names, Node, NodeKind, ResourceSpec, Run, Scenario,
         ScenarioError, StepSpec, TaskSpec, compile,
     };
-
-    #[doc(hidden, no_inline)]
-    pub use crate::released::run::*;
 }
 
 /// The lock services that a scenario can name.
@@ -121,17 +112,11 @@ pub mod run {
 /// | `kafka` | a partitioned queue with one consumer group | `session.timeout` |
 pub mod systems {
     pub use lockscope_core::systems::Registry;
-
-    #[doc(hidden, no_inline)]
-    pub use crate::released::systems::*;
 }
 
 /// Simulated time, and the ids of nodes and events.
 pub mod sim {
     pub use lockscope_core::sim::{EventId, Micros, ProcId};
-
-    #[doc(hidden, no_inline)]
-    pub use crate::released::sim::*;
 }
 
 /// What went wrong in a run. A [`Run`](run::Run) has its [`Judgement`](judge::Judgement).
@@ -140,17 +125,11 @@ pub mod sim {
 /// a period in which the client thinks that it does.
 pub mod judge {
     pub use lockscope_core::judge::{Finding, Judgement, Metrics, Verdict};
-
-    #[doc(hidden, no_inline)]
-    pub use crate::released::judge::*;
 }
 
 /// A run as text: its verdict, its log, and exports as Markdown, Mermaid and JSON.
 pub mod narrate {
     pub use lockscope_narrate::{Headline, Tone, headline, json, log, markdown, mermaid, sentence};
-
-    #[doc(hidden, no_inline)]
-    pub use crate::released::narrate::*;
 }
 
 /// A run's sequence diagram, as SVG.
@@ -166,29 +145,9 @@ pub mod narrate {
 /// ```
 pub mod diagram {
     pub use lockscope_diagram::{Picture, StoryLayout, layout_story, svg, svg_in_theme};
-
-    #[doc(hidden, no_inline)]
-    pub use crate::released::diagram::*;
 }
 
 /// Reads lesson files, and checks their assertions.
 pub mod lesson {
     pub use lockscope_lesson::{Checked, Lesson, Located, ReadError, Variant, check, parse, read};
-
-    #[doc(hidden, no_inline)]
-    pub use crate::released::lesson::*;
-}
-
-#[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
-pub mod cli {
-    pub use lockscope_cli::main;
-}
-
-#[doc(hidden)]
-pub mod ui {
-    #[cfg(target_arch = "wasm32")]
-    pub use lockscope_web::{WORKBENCH_CHUNK, WorkbenchChunk, start};
-
-    pub use crate::released::ui::*;
 }

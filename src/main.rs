@@ -2,5 +2,5 @@
 
 fn main() -> std::process::ExitCode {
     // `build.rs` explains where the bundle comes from.
-    lockscope::cli::main(include_bytes!(env!("LOCKSCOPE_BUNDLE")))
+    lockscope_cli::main(include_bytes!(env!("LOCKSCOPE_BUNDLE")))
 }

@@ -31,7 +31,7 @@ jobs:
       matrix:
         include:
           - name: everyday
-            stages: format,eslint,stylelint,types,clippy,native,lessons,dev-page,api,journeys
+            stages: format,eslint,stylelint,types,clippy,native,lessons,dev-page,journeys
           - name: tools
             stages: notices,ruff,snippets,release-tool,first-server,clippy-wasm
           - name: long

@@ -1,9 +1,8 @@
 //! Tells a program's own flaw from the limits that a correct lock has too.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{BeliefEnd, Grant, Testimony, TruthEnd};
 use lockscope_core::sim::{Event, Micros, ProcId, Record, Set, Table, What};
-use lockscope_core::systems::Registry;
+use lockscope_core::systems::{Check, Registry};
 use serde::{Deserialize, Serialize};
 
 use crate::arena::Arena;

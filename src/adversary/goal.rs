@@ -172,7 +172,9 @@ impl Goals {
         let judgement = if self.variables.iter().any(|variable| needs_verdict(variable.2)) {
             compiled.finish(judge, world)
         } else {
-            Judgement { values: judge.values(), ..Judgement::default() }
+            let mut data = Judgement::default();
+            data.values = judge.values();
+            data
         };
         let signed = |number: u64| i64::try_from(number).unwrap_or(i64::MAX);
         let mut values = vec![0; self.variables.last().map_or(0, |last| last.0 + 1)];

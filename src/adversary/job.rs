@@ -185,7 +185,6 @@ pub struct AttackFault {
 
 impl Attack {
     /// A run of the first target with these edits, and with no fault of the adversary's.
-    #[doc(hidden)]
     pub fn undisturbed(edits: Vec<String>) -> Attack {
         Attack {
             target: 0,

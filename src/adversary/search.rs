@@ -124,7 +124,6 @@ impl Search {
     }
 
     /// The result so far.
-    #[doc(hidden)]
     pub fn outcome(&self) -> SearchOutcome {
         if !self.attacks.is_empty() {
             return SearchOutcome::Broken;

@@ -4,7 +4,6 @@ use std::str::FromStr;
 
 use lockscope_core::run::ScenarioError;
 use lockscope_lesson::{BASE, Lesson, has_only_scenarios};
-use lockscope_narrate::StoryTerms;
 use lockscope_site::add_runs_of_scenarios;
 
 use super::lesson_file::{playground_text, runnable};
@@ -40,23 +39,23 @@ pub fn whole_number<N: FromStr>(text: &str) -> Result<N, &'static str> {
 }
 
 /// Loads a lesson and applies a seed.
-pub fn seeded(file: &str, seed: Option<u64>) -> Result<(Lesson, StoryTerms), Report> {
-    let (mut lesson, terms) = runnable(file).map_err(Report::refused)?;
+pub fn seeded(file: &str, seed: Option<u64>) -> Result<Lesson, Report> {
+    let mut lesson = runnable(file).map_err(Report::refused)?;
     lesson.scenario.seed = seed.unwrap_or(lesson.scenario.seed);
-    Ok((lesson, terms))
+    Ok(lesson)
 }
 
 impl LessonArgs {
-    /// Loads the lesson with its labels and formats, and applies the seed.
-    pub fn lesson(&self) -> Result<(Lesson, StoryTerms), Report> {
-        let (mut lesson, terms) = seeded(&self.file, self.seed)?;
+    /// Loads the lesson, and applies the seed.
+    pub fn lesson(&self) -> Result<Lesson, Report> {
+        let mut lesson = seeded(&self.file, self.seed)?;
         if lesson.variant(&self.variant).is_none()
             && let Some(text) = playground_text(&self.file).filter(|text| !has_only_scenarios(text))
             && let Some(mistake) = add_runs_of_scenarios(&mut lesson, &text)
         {
             complain(&format!("{}:{mistake}", self.file));
         }
-        Ok((lesson, terms))
+        Ok(lesson)
     }
 
     /// The report for errors in the variant or the edits.

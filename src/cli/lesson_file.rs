@@ -4,9 +4,8 @@ use std::path::Path;
 
 use lockscope_core::sim::meant;
 use lockscope_lesson::{
-    self as lesson, BASE, Draft, FileKind, Lesson, Located, Variant, has_only_scenarios, input,
+    self as lesson, BASE, Draft, FileKind, Lesson, Located, has_only_scenarios, input,
 };
-use lockscope_narrate::StoryTerms;
 use lockscope_site::runs_of_scenarios;
 
 use super::built_in;
@@ -14,16 +13,15 @@ use super::output::complain;
 
 /// Loads the runnable part of a file, or of standard input for `-`. Errors have the form
 /// `file:line:column: …`.
-pub fn runnable(file: &str) -> Result<(Lesson, StoryTerms), Vec<String>> {
+pub fn runnable(file: &str) -> Result<Lesson, Vec<String>> {
     if let Some(scenarios) = added_scenarios(file) {
-        return Ok((scenarios?, StoryTerms::default()));
+        return scenarios;
     }
     let draft = draft(file)?;
     if let Some(difference) = &draft.difference {
         complain(&format!("{file}: {difference}"));
     }
-    let terms = draft.story_terms().clone();
-    Ok((draft.runnable().map_err(|errors| located(file, &errors))?, terms))
+    draft.runnable().map_err(|errors| located(file, &errors))
 }
 
 /// The bytes of a regular file. `None` for a pipe, which can be read only once and so must be left
@@ -52,7 +50,7 @@ fn added_scenarios(file: &str) -> Option<Result<Lesson, Vec<String>>> {
         Err(why) => return Some(Err(vec![format!("{file}:{why}")])),
     };
     let mut notes = Vec::from_iter(mistakes.iter().map(|mistake| format!("{file}:{mistake}")));
-    let Some(first) = lesson.variants.first().cloned() else {
+    let Some(mut first) = lesson.variants.first().cloned() else {
         notes.push(format!("{file}: found no scenario, expected a line `[[scenarios]]`"));
         return Some(Err(notes));
     };
@@ -62,16 +60,17 @@ fn added_scenarios(file: &str) -> Option<Result<Lesson, Vec<String>>> {
     }
     notes.iter().for_each(|note| complain(note));
     if lesson.variant(BASE).is_none() {
-        lesson.variants.insert(0, Variant { name: BASE.into(), ..first });
+        first.name = BASE.into();
+        lesson.variants.insert(0, first);
     }
     Some(Ok(lesson))
 }
 
 /// Like `runnable`, but requires a complete lesson that the page can show.
-pub fn published(file: &str) -> Result<(Lesson, StoryTerms), Vec<String>> {
+pub fn published(file: &str) -> Result<Lesson, Vec<String>> {
     let draft = draft(file)?;
-    let (only_lacks, terms) = (draft.only_lacks(), draft.story_terms().clone());
-    draft.published().map(|lesson| (lesson, terms)).map_err(|errors| {
+    let only_lacks = draft.only_lacks();
+    draft.published().map_err(|errors| {
         let mut errors = located(file, &errors);
         if only_lacks {
             errors.push(format!(

@@ -134,8 +134,8 @@ fn carry_out(command: Command) -> Result<Report, Report> {
         Command::Replay(options) => Ok(replay::command(&options)),
         Command::Link(options) => link::command(&options),
         Command::Pack { file } => {
-            let (lesson, terms) = lesson_file::published(&file).map_err(Report::refused)?;
-            Ok(Report::done(lockscope_lesson::pack_with_terms(&lesson, &terms) + "\n"))
+            let lesson = lesson_file::published(&file).map_err(Report::refused)?;
+            Ok(Report::done(lockscope_lesson::pack(&lesson) + "\n"))
         }
         Command::Schema => Ok(Report::done(lockscope_lesson::schema() + "\n")),
         Command::Notices => built_in::notices().map(Report::done).map_err(Report::usage),

@@ -48,7 +48,7 @@ fn page_address(base: &str) -> Result<String, &'static str> {
 pub fn command(options: &Options) -> Result<Report, Report> {
     let args = &options.lesson_args;
     // Load the file with its own seed, because a link omits that seed.
-    let (mut lesson, _) = published(&args.file).map_err(Report::refused)?;
+    let mut lesson = published(&args.file).map_err(Report::refused)?;
     let own_seed = lesson.scenario.seed;
     lesson.scenario.seed = args.seed.unwrap_or(own_seed);
     let compiled = lesson.compile(&args.variant, &args.edits);

@@ -43,7 +43,7 @@ fn lessons() -> Result<String, Vec<String>> {
 }
 
 fn variants(name: &str) -> Result<String, Vec<String>> {
-    let (lesson, _) = published(name)?;
+    let lesson = published(name)?;
     let rows: String = lesson.variants.iter().map(|v| row(&v.name, &v.title)).collect();
     let name = quoted(name);
     Ok(format!("Variants\n{rows}\nRun one with `lockscope run {name} --variant VARIANT`.\n"))

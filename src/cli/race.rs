@@ -41,7 +41,7 @@ pub fn command(given: &Options) -> Result<Report, Report> {
         Format::Text => text,
         Format::Json => json,
     };
-    let lesson = &seeded(&given.file, given.seed)?.0;
+    let lesson = &seeded(&given.file, given.seed)?;
     let no_race = || Report::refused(vec![format!("{}: the file has no `[race]`", given.file)]);
     let race = lesson.race.as_ref().ok_or_else(no_race)?;
     let faults = faults(race, given.script.as_deref(), &given.edits).map_err(Report::usage)?;

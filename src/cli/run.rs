@@ -1,6 +1,5 @@
 //! `lockscope run`: runs one variant of a lesson with the user's edits, and prints the result.
 
-use lockscope_core::internal::present;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 use lockscope_diagram as diagram;
@@ -51,7 +50,7 @@ fn duration(text: &str) -> Result<String, String> {
 /// Runs the command.
 pub fn command(options: &Options) -> Result<Report, Report> {
     let args = &options.lesson_args;
-    let (mut lesson, terms) = args.lesson()?;
+    let mut lesson = args.lesson()?;
     if let Some(until) = &options.until {
         lesson.scenario.until = until.clone();
     }
@@ -61,8 +60,8 @@ pub fn command(options: &Options) -> Result<Report, Report> {
     let compiled = lesson.compile(&args.variant, &args.edits);
     let run = Run::of(compiled.map_err(|errors| args.refused(&lesson, &errors))?);
     // JSON is read by programs, so it keeps the raw names and numbers.
-    if let Some(terms) = terms.shared().filter(|_| options.format != Some(Format::Json)) {
-        present(&run, &terms);
+    if options.format != Some(Format::Json) {
+        lesson.story_terms.attach_to(&run);
     }
     for note in program_notes(&run.compiled.scenario) {
         complain(&format!("{}: {note}", args.file));

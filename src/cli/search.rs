@@ -13,7 +13,7 @@ use super::output::Report;
 
 /// Runs the command.
 pub fn command(options: &SearchOptions) -> Result<Report, Report> {
-    let (lesson, _) = options.lesson_args.lesson()?;
+    let lesson = options.lesson_args.lesson()?;
     let report = match options.method() {
         Method::EveryPause(goal) => exhaustive::search(&lesson, options, goal),
         Method::EveryCrash(goal) => crash_points::search(&lesson, options, goal),

@@ -65,7 +65,7 @@ const RUNS: u32 = 1_000;
 
 /// Runs the command.
 pub fn command(options: &Options) -> Result<Report, Report> {
-    let (lesson, _) = options.lesson_args.lesson()?;
+    let lesson = options.lesson_args.lesson()?;
     let sweep = sweep(options, &lesson).map_err(Report::usage)?;
     let results = lesson.plan(&sweep, 0).and_then(measured);
     let results =

@@ -1,7 +1,7 @@
 //! The fix that has one name in every lesson, and the mechanism behind it.
 
-use lockscope_core::internal::Check;
 use lockscope_core::run::Run;
+use lockscope_core::systems::Check;
 
 /// The name of the switch.
 pub const TITLE: &str = "Reject stale writes";

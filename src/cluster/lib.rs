@@ -27,7 +27,6 @@ mod markup;
 mod offer;
 mod partition;
 mod program;
-mod released;
 mod remarks;
 mod row_fault;
 pub mod scene;
@@ -47,8 +46,6 @@ pub use lockscope_narrate::short_name;
 pub use markup::{Controls, Options};
 pub use offer::{Offer, Thing};
 pub use partition::{Side, Sides};
-#[allow(deprecated)]
-pub use released::{Spot, Topology, topology};
 pub use remarks::Remark;
 pub use remarks::fault_words::FaultWords;
 pub use row_fault::{RowFault, message_named};

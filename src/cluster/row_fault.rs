@@ -86,7 +86,6 @@ impl RowFault {
 }
 
 /// Finds a message by the name that edits use for it, such as `storage>client-a#1`.
-#[doc(hidden)]
 pub fn message_named(run: &Run, name: &str) -> Option<MsgId> {
     let index = run.record.messages.iter().position(|sent| run.names().message(sent) == name)?;
     Some(MsgId(index as u32))

@@ -4,11 +4,8 @@
 //! The first lesson needs none of them. So in the page of a release they are a chunk, which loads with
 //! the first system that is one. The rest of this package reaches them only through [`Shapes`].
 
-use std::rc::Rc;
-
-use lockscope_core::internal::Presentation;
 use lockscope_core::systems::NotLoaded;
-use lockscope_narrate::StoryTerms;
+use lockscope_narrate::SharedTerms;
 
 use crate::markup::ShapePainters;
 use crate::scene::ShapeReaders;
@@ -17,13 +14,13 @@ use crate::scene::ShapeReaders;
 pub(crate) struct Shapes {
     pub readers: ShapeReaders,
     pub painters: ShapePainters,
-    unpack_terms: fn(&str) -> Option<Rc<dyn Presentation>>,
+    unpack_terms: fn(&str) -> SharedTerms,
 }
 
 static SHAPES: Shapes = Shapes {
     readers: ShapeReaders::ALL,
     painters: ShapePainters::ALL,
-    unpack_terms: StoryTerms::unpack,
+    unpack_terms: SharedTerms::unpack,
 };
 
 #[cfg(feature = "chunks")]
@@ -37,17 +34,17 @@ fn download() -> Result<&'static Shapes, wasm_split_helpers::SplitLoaderError> {
     Ok(&SHAPES)
 }
 
-/// Unpacks a packed lesson's [`StoryTerms`], if it has any. The code for this is in the shapes'
+/// Unpacks a packed lesson's terms. The code for this is in the shapes'
 /// chunk, which is loaded first.
 ///
 /// # Errors
 /// The chunk could not be downloaded.
-pub async fn load_story_terms(packed: &str) -> Result<Option<Rc<dyn Presentation>>, NotLoaded> {
-    if !packed.contains(StoryTerms::KEY) {
-        return Ok(None);
+pub async fn load_story_terms(packed: &str) -> Result<SharedTerms, NotLoaded> {
+    if !packed.contains(SharedTerms::KEY) {
+        return Ok(SharedTerms::default());
     }
     load_shapes().await?;
-    Ok(loaded().and_then(|shapes| (shapes.unpack_terms)(packed)))
+    Ok(loaded().map(|shapes| (shapes.unpack_terms)(packed)).unwrap_or_default())
 }
 
 /// Whether the shapes have loaded.

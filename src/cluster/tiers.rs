@@ -1,6 +1,5 @@
 //! Where the nodes stand: the lock above, the clients between, the data below.
 
-use lockscope_core::internal::presentation;
 use lockscope_core::judge::{CellId, LockId, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, ProcId, Set};
@@ -82,7 +81,7 @@ impl Tiers {
             services.clear();
         }
         // The services of a saga are peers, so they share one row below its steps.
-        let has_saga = presentation(run).is_some_and(|terms| terms.has_saga());
+        let has_saga = run.presentation().is_some_and(|terms| terms.has_saga());
         if has_saga && gateways.is_empty() {
             services.append(&mut data);
             databases.clone_from(&services);

@@ -58,7 +58,6 @@ impl Palette {
     /// The hue of each client, in place of the colours of [`Role::Hold`] and [`Role::Stale`].
     /// None is near the red of damage or the green of a rejection. They also differ in lightness,
     /// because blue, purple and teal are one hue to a red-green blind reader.
-    #[doc(hidden)]
     pub const fn clients(&self) -> [u32; 5] {
         if self.ground == DARK.ground {
             [0x72A6FF, 0xEFA437, 0xF5C8F5, 0x62A0A6, 0xF0F07A]

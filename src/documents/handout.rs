@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_diagram::{Element, Picture, blank, defs};
-use lockscope_lesson::language::Summary;
-use lockscope_lesson::{CaseReport, Lesson};
+use lockscope_lesson::{CaseReport, Lesson, Summary};
 
 use super::debate::{self, RunLinks};
 use super::film_strip::{self, LOG};
@@ -81,7 +80,7 @@ pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>
     sections.extend(remember(prose));
     if !deeper.is_empty() {
         let strips = deeper.iter().map(|p| film_strip::strip(prose, p.run, p.picture, &p.frames));
-        let heading = Summary::of(prose.lesson).deeper_heading.unwrap_or(DEEPER);
+        let heading = prose.lesson.remember.deeper_heading.as_deref().unwrap_or(DEEPER);
         sections.push(tag("section", "scene", [text_tag("h2", "", heading)]).holding(strips));
     }
     sections
@@ -89,9 +88,13 @@ pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>
 
 /// The lesson's summary.
 pub fn remember(prose: Prose<'_>) -> Option<Element> {
-    let Summary { heading, lines, .. } = Summary::of(prose.lesson);
+    let Summary { heading, lines, .. } = &prose.lesson.remember;
     let list = (!lines.is_empty()).then(|| tag("div", "prose", prose.blocks(lines)))?;
-    Some(tag("section", "to-remember", [text_tag("h2", "", heading.unwrap_or(REMEMBER)), list]))
+    Some(tag(
+        "section",
+        "to-remember",
+        [text_tag("h2", "", heading.as_deref().unwrap_or(REMEMBER)), list],
+    ))
 }
 
 /// The last pages on paper: the recall questions, then all answers.

@@ -1,8 +1,8 @@
 //! A race as elements: its scoreboard, and one small picture per design.
 
-use lockscope_core::internal::Check;
 use lockscope_core::run::Link;
 use lockscope_core::search::HarmCounts;
+use lockscope_core::systems::Check;
 use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
 use lockscope_lesson::{Lesson, RACE_VIEW, Race, Standing, Standings};
 use lockscope_narrate as narrate;

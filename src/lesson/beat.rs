@@ -35,7 +35,6 @@ pub struct Beat {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub beside: Option<String>,
     /// What the beat explains. The cluster shows it from here on.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub explains: Option<Detail>,
     /// Whether the beat stands below `# Go deeper`, outside the story.
@@ -84,11 +83,6 @@ impl PictureKind {
         }
     }
 
-    /// The picture with this keyword.
-    pub fn of_word(word: &str) -> Option<PictureKind> {
-        PictureKind::ALL.into_iter().find(|kind| kind.word() == word)
-    }
-
     #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
     pub(crate) fn is_default(&self) -> bool {
         *self == PictureKind::default()
@@ -96,7 +90,6 @@ impl PictureKind {
 }
 
 /// A detail of the cluster that means nothing until a beat explains it.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Detail {

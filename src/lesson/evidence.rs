@@ -19,7 +19,6 @@ pub struct Evidence {
 
 impl Evidence {
     /// The web address with which `where` ends, if any.
-    #[doc(hidden)]
     pub fn address(&self) -> Option<&str> {
         self.place.split_whitespace().next_back().filter(|last| is_address(last))
     }

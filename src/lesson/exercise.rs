@@ -31,7 +31,6 @@ pub struct Predict {
 impl Predict {
     /// Whether the question asks why something happened, rather than what happens next. That is the
     /// case if it is asked at the same event that shows its answer.
-    #[doc(hidden)]
     pub fn asks_why(&self) -> bool {
         self.at.text == self.shown.text
     }

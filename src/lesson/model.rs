@@ -3,6 +3,7 @@
 use lockscope_core::judge::Verdict;
 use lockscope_core::run::{self, Compiled, Scenario, ScenarioError};
 use lockscope_core::systems::Registry;
+use lockscope_narrate::SharedTerms;
 use serde::{Deserialize, Serialize};
 
 use super::beat::{Beat, PictureKind};
@@ -12,6 +13,7 @@ use super::exercise::{LessonTask, Level, Predict, Recall};
 use super::position::SourceText;
 use super::race::Race;
 use super::real_server::RealServer;
+use super::summary::Summary;
 use super::sweep::Sweep;
 use super::teacher::Teach;
 use super::text::{Block, LinkTarget};
@@ -19,6 +21,7 @@ use super::variant::{BASE, Variant};
 
 /// A lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Lesson {
     /// The name in links and file names: `lease-expiration`.
     pub id: String,
@@ -111,8 +114,12 @@ pub struct Lesson {
     #[serde(default)]
     pub beats: Vec<Beat>,
     /// The summary that ends the story: the list below `# Remember`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub remember: Vec<Block>,
+    #[serde(default, skip_serializing_if = "Summary::is_empty")]
+    pub remember: Summary,
+    /// The labels, value formats and rule names for the lesson's runs. Only `unpack` reads them
+    /// from JSON, so that the first lesson need not download that code.
+    #[serde(skip_deserializing, skip_serializing_if = "SharedTerms::is_empty")]
+    pub story_terms: SharedTerms,
 }
 
 fn first_edition() -> u32 {
@@ -224,8 +231,15 @@ impl Lesson {
             teach: Teach::default(),
             intro: Vec::new(),
             beats: Vec::new(),
-            remember: Vec::new(),
+            remember: Summary::default(),
+            story_terms: SharedTerms::default(),
         }
+    }
+
+    /// This lesson with other variants, and without its parts and switches.
+    #[must_use]
+    pub fn with_only(&self, variants: Vec<Variant>) -> Lesson {
+        Lesson { variants, beats: Vec::new(), defences: Vec::new(), ..self.clone() }
     }
 
     /// The beats of the story, without those below `# Go deeper`.
@@ -279,7 +293,6 @@ impl Lesson {
     }
 
     /// The index of the variant with this name.
-    #[doc(hidden)]
     pub fn variant_index(&self, name: &str) -> Option<usize> {
         self.variants.iter().position(|variant| variant.name == name)
     }

@@ -15,7 +15,6 @@ pub struct SourcePosition {
 
 impl SourcePosition {
     /// The position of the byte with this offset in a text.
-    #[doc(hidden)]
     pub fn of_byte(text: &str, offset: usize) -> SourcePosition {
         let mut lines = text[..text.floor_char_boundary(offset)].rsplit('\n');
         let column = lines.next().unwrap_or_default().chars().count() + 1;

@@ -13,13 +13,11 @@ pub fn changed_variant(variant: &str) -> String {
 
 impl Lesson {
     /// Whether this is a round of the quiz. An author's lesson may have that id too, but it has parts.
-    #[doc(hidden)]
     pub fn is_quiz(&self) -> bool {
         self.id == QUIZ && self.beats.is_empty() && !self.predictions.is_empty()
     }
 
     /// For a question that asks which change prevents a harm: the name of the variant with that change.
-    #[doc(hidden)]
     pub fn changed_run(&self, question: &Predict) -> Option<&str> {
         let variant =
             self.is_quiz().then(|| self.variant(&changed_variant(&question.variant)))??;

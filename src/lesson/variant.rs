@@ -11,13 +11,13 @@ pub const BASE: &str = "base";
 
 /// The scenario with some edits, and the expected results.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Variant {
     /// The variant's name: `base`, `fixed`, or one that the author chooses.
     pub name: String,
     /// The title on the variant's tab.
     pub title: String,
     /// See [`Scenario::typed`].
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub typed: bool,
     /// A system in place of the scenario's. It makes the variant a design of its own, which
@@ -78,6 +78,26 @@ pub struct Variant {
 pub type Clients = Table<String, ClientSpec>;
 
 impl Variant {
+    /// A nameless variant that puts this design and its data in place of the lesson's.
+    pub fn of_scenario(scenario: Scenario) -> Variant {
+        Variant {
+            system: Some(scenario.system),
+            locks: scenario.locks,
+            resources: scenario.resources,
+            tables: scenario.tables,
+            settings: scenario.settings,
+            clients: scenario.clients,
+            cells: scenario.cells,
+            currency: scenario.currency,
+            labels: scenario.labels,
+            invariant: scenario.invariant,
+            final_condition: scenario.final_condition,
+            rows: scenario.rows,
+            gateway: scenario.gateway,
+            ..Variant::plain("", String::new())
+        }
+    }
+
     /// A variant that leaves the scenario unchanged.
     pub fn plain(name: &str, title: String) -> Variant {
         Variant {

@@ -13,7 +13,7 @@ use super::edit::{edit_sentence, edit_text};
 pub use super::format::{and, capital};
 use super::format::{count, span, tally};
 use super::narrator::Narrator;
-use super::result::{Ending, result};
+use super::result::{Ending, Headline, result};
 use crate::account::Severity;
 use crate::articles::sentence_case;
 
@@ -100,8 +100,8 @@ pub fn request_of(run: &Run, index: usize) -> Option<&MessageInfo<Body>> {
 
 /// What the attack achieves: the verdict of its run, and the goal if that verdict does not say it.
 pub fn outcome(run: &Run, attack: &Attack) -> String {
-    let verdict = result(run).word;
-    let goal = match (attack.named_goal(), Ending::of(run)) {
+    let Headline { ending, word: verdict, .. } = result(run);
+    let goal = match (attack.named_goal(), ending) {
         // Many attacks end so, and only their causes tell them apart.
         (Some(NamedGoal::Stall), Ending::Stalled(_) | Ending::NoHolder(_))
         | (Some(NamedGoal::Stall | NamedGoal::Missed), Ending::Missed) => {
@@ -134,7 +134,7 @@ pub fn outcome(run: &Run, attack: &Attack) -> String {
         }
     };
     // The data may be safe, but an attack must not read like a pass.
-    if Ending::of(run) == Ending::Safe { goal.into() } else { format!("{verdict} {goal}") }
+    if ending == Ending::Safe { goal.into() } else { format!("{verdict} {goal}") }
 }
 
 /// Most short programs ignore a failed read. That flaw has nothing to do with their lock.
@@ -151,7 +151,6 @@ fn repeated_write(run: &Run) -> Option<String> {
 }
 
 /// The heading and the explanation of attacks that are no flaw of this program's lock.
-#[doc(hidden)]
 pub fn cause_words(attack: &Attack) -> Option<[&'static str; 2]> {
     match attack.cause {
         Cause::Own => None,
@@ -208,12 +207,6 @@ fn partial_answer(search: &Search, gap: Gap) -> String {
     format!("This answer is partial. {found}, but {but}.")
 }
 
-/// The same as [`answer`].
-#[deprecated(since = "0.4.0", note = "use `answer`")]
-pub fn answer_with_kinds(search: &Search) -> String {
-    answer(search)
-}
-
 fn goal_name(goal: &str) -> String {
     match NamedGoal::of(goal) {
         Some(NamedGoal::Harm) => "harm to the data".into(),
@@ -228,7 +221,6 @@ fn goal_name(goal: &str) -> String {
 }
 
 /// `A`, `A or B`, `A, B or C`.
-#[doc(hidden)]
 pub fn or(items: &[String]) -> String {
     match items {
         [most @ .., last] if !most.is_empty() => format!("{} or {last}", most.join(", ")),
@@ -237,13 +229,11 @@ pub fn or(items: &[String]) -> String {
 }
 
 /// `a late start`.
-#[doc(hidden)]
 pub fn extra_name(kind: Kind) -> &'static str {
     if kind == Kind::LateStart { "a late start" } else { "a slow request" }
 }
 
 /// The first sentence of a pass: what its runs looked for.
-#[doc(hidden)]
 pub fn pass_goal(search: &Search) -> String {
     let goals = search.brief.targets.iter().take(1).flat_map(|target| &target.goals);
     let goals = Vec::from_iter(goals.map(|goal| goal_name(goal)));
@@ -254,14 +244,13 @@ pub fn pass_goal(search: &Search) -> String {
 /// A further sentence, if the undisturbed run goes wrong in a way that was no goal.
 fn flaw_without_fault(search: &Search) -> Option<String> {
     let run = search.run_of(&Attack::undisturbed(search.brief.targets.first()?.edits.clone()))?;
-    let verdict = result(&run).word;
-    (Ending::of(&run).severity() >= Severity::Risk).then(|| {
+    let Headline { ending, word: verdict, .. } = result(&run);
+    (ending.severity() >= Severity::Risk).then(|| {
         format!(" But even without a fault, the verdict is “{}”.", verdict.trim_end_matches('.'))
     })
 }
 
 /// The rest of a pass: the faults of its runs, and those that the budget did not allow.
-#[doc(hidden)]
 pub fn pass_bounds(search: &Search, names: &Names) -> String {
     let Brief { faults, extras, most_faults, outlasts_loops, .. } = &search.brief;
     let extras = Vec::from_iter(extras.iter().map(|one| extra_name(one.allowance.kind).into()));
@@ -301,7 +290,6 @@ fn has_lengths(search: &Search) -> bool {
 }
 
 /// How far a search has looked, if none of its attacks shows a flaw of the program's own.
-#[doc(hidden)]
 pub fn no_own_flaw(search: &Search) -> Option<String> {
     let how_far = match search.gave_up_at {
         _ if search.attacks.is_empty() || search.has_own_flaw() => return None,
@@ -360,7 +348,6 @@ pub fn bounds(search: &Search, names: &Names) -> Vec<String> {
 }
 
 /// What a search has not tried. A pass has named the rest of its [bounds] already.
-#[doc(hidden)]
 pub fn blind_spots(search: &Search) -> Vec<String> {
     let (mut placeless, mut left_out) = (Vec::new(), Vec::new());
     for kind in Kind::all().filter(|kind| !search.applicable.contains(kind)) {

@@ -97,6 +97,7 @@ impl Narrator<'_> {
         self.consequence(finding, false)
     }
 
+    #[deny(clippy::wildcard_enum_match_arm, reason = "a new finding needs its sentence")]
     fn consequence(&self, finding: &Finding, lost: bool) -> Option<String> {
         let event = finding.event();
         let is_row = self.own_event(event).is_some();
@@ -154,6 +155,7 @@ impl Narrator<'_> {
             // Token order is irrelevant if no node compares tokens.
             Finding::TokenRegress { .. } if !self.run.compares_tokens(event) => None,
             Finding::TokenRegress { .. } => self.token_regress(event),
+            _ => None,
         }
     }
 

@@ -1,8 +1,8 @@
 //! Says who holds the lock, and who only thinks so. Caption and verdict line share these sentences.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId, Set};
+use lockscope_core::systems::Mechanism;
 
 use super::account::{Account, Hold, Moment, Tenure};
 use super::format::{and, capital, count};

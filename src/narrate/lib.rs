@@ -30,7 +30,6 @@ mod narrator;
 mod perspective;
 mod phases;
 mod quorum;
-mod released;
 mod result;
 mod sentence;
 mod short_names;
@@ -42,7 +41,6 @@ mod summary;
 pub mod sweep;
 mod sweep_export;
 mod terminal_log;
-mod threshold;
 mod typed_commands;
 mod unprotected;
 mod values;
@@ -82,20 +80,19 @@ pub use perspective::{
 };
 pub use phases::{Phase, phases};
 pub use quorum::{is_latency, validity_terms};
-pub use released::{Compact, former_result, short_verdict};
-pub use result::{Ending, Headline, result, result_at};
+pub use result::{Ending, Headline, former_result, result, result_at};
 pub use sentence::{fill, fill_at, overflowed, sentence, sentence_then};
 pub use short_names::{name_in_sentence, short_name};
 pub use short_verdict::CONFLICT;
 pub use short_verdict::verdict_line;
 pub use steps::Algorithm;
 pub use story_terms::{
-    MessageTerms, SagaStep, Schedule, StoryTerms, ValueFormat, ValueTerms, client_with_id,
+    MessageTerms, SagaStep, Schedule, SharedTerms, StoryTerms, ValueFormat, ValueTerms,
+    client_with_id,
 };
 pub use summary::summary;
 pub use sweep_export::{plan_json, sweep_csv, sweep_json};
 pub use terminal_log::{folded_log, log, log_without_verdict};
-pub use threshold::{lease_used, turned};
 pub use unprotected::unprotected_release;
 pub use values::{
     NamedRule, cell_label, cell_value, column_assignment, column_label, column_value, has_label,

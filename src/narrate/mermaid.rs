@@ -5,12 +5,12 @@
 //! diagram shows the order in which the nodes learned and acted. A write that was sent early but
 //! arrived late appears late.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd, Weight,
 };
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{CrashKind, EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
+use lockscope_core::systems::Mechanism;
 
 use super::articles::sentence_case;
 use super::format::{and, capital, count, one_line, span};

@@ -1,13 +1,13 @@
 //! The narrator: shared lookups for all sentences, such as labels, holders, beliefs and
 //! descriptions of operations.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     CellId, Grant, Interval, IntervalKind, Judgement, LockId, Operation, Section, Testimony, Token,
     Write,
 };
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{CrashKind, Event, EventId, Micros, ProcId, What, sort};
+use lockscope_core::systems::Mechanism;
 
 use super::account::{Account, Moment};
 use super::articles::with_article;

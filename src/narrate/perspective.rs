@@ -1,14 +1,13 @@
 //! Narrates a run from one node's perspective, by its own clock. Facts that only an observer knows
 //! are omitted.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, BeliefEnd, Grant, Operation, Reason, Rejection, Testimony, Token, TruthEnd,
 };
 use lockscope_core::run::perspective::{Observation, ObservationKind, Perspective};
 use lockscope_core::run::{Run, event, why as causes};
 use lockscope_core::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, World};
-use lockscope_core::systems::{Fact, Locks, UNNUMBERED};
+use lockscope_core::systems::{Fact, Locks, Mechanism, UNNUMBERED};
 
 use super::articles::sentence_case;
 use super::format::{carried, moment, span};

@@ -17,7 +17,13 @@ pub fn result(run: &Run) -> Headline {
     result_as(run, Ending::of(run))
 }
 
-pub(super) fn result_as(run: &Run, ending: Ending) -> Headline {
+/// The result's name up to 0.4.0, which an assertion may still use. It is `Safe.` although a write
+/// never arrived, and `Duplicate work.` although money was counted twice.
+pub fn former_result(run: &Run) -> String {
+    result_as(run, Narrator::of(run).judged_ending()).word
+}
+
+fn result_as(run: &Run, ending: Ending) -> Headline {
     let (narrator, verdict) = (Narrator::of(run), &run.judgement.verdict);
     let is_open = run.limit().is_some()
         || !run.cut_off.is_empty()
@@ -32,7 +38,7 @@ pub(super) fn result_as(run: &Run, ending: Ending) -> Headline {
 
 /// The interim verdict on the events up to `last`, without its explanation.
 pub fn result_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Headline {
-    let ending = Ending::at(run, judged, last, now);
+    let ending = Narrator::at(run, judged, last, now).ending();
     let mut result = named(ending, true);
     if let Ending::NoHolder(_) = ending {
         result.word = format!("No client has the {} yet.", run.names().wording.lock);
@@ -49,7 +55,7 @@ fn named(ending: Ending, is_open: bool) -> Headline {
         Ending::Harmless if is_open => "Harmless so far.",
         _ => word,
     };
-    Headline { tone, word: word.into(), rest: String::new() }
+    Headline { ending, tone, word: word.into(), rest: String::new() }
 }
 
 impl Narrator<'_> {
@@ -212,11 +218,6 @@ impl Ending {
         Narrator::of(run).ending()
     }
 
-    /// The interim result of the events up to `last`.
-    pub fn at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Ending {
-        Narrator::at(run, judged, last, now).ending()
-    }
-
     /// How bad the result is.
     pub const fn severity(self) -> Severity {
         self.severity_and_word().0
@@ -261,7 +262,10 @@ impl Ending {
 
 /// The verdict in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Headline {
+    /// Which of the results it is.
+    pub ending: Ending,
     /// The severity. Here, duplicate work is harm even if it leaves nothing to repair.
     pub tone: Tone,
     /// The result in at most six words, with a full stop: `Lost update.`

@@ -23,15 +23,16 @@ const CROWD: usize = 5;
 const NOTABLE_WAIT: Micros = Micros::from_secs(1);
 
 /// The result of the events up to `last`, with the tone to show it in: `Lost update: 20 is gone`.
-/// `ending` and `headline` judge the same events, and `is_final` says that nothing can change that any more.
+/// `headline` judges the same events, and `is_final` says that nothing can change that any more.
 pub fn verdict_line(
     run: &Run,
-    (ending, headline): (Ending, &Headline),
+    headline: &Headline,
     last: EventId,
     is_final: bool,
 ) -> (Tone, String) {
     let events = run.record.events.get(..=last.0 as usize).unwrap_or(&run.record.events);
     let narrator = Narrator { events, ..Narrator::of(run) };
+    let ending = headline.ending;
     let word = headline.word.trim_end_matches('.');
 
     // The lesson's name for the broken rule is more specific than the judge's generic result.

@@ -1,10 +1,9 @@
 //! The steps of a run's algorithm: which one a client is in, and what a call is for.
 
-use lockscope_core::internal::{Activity, Step};
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_core::systems::Registry;
+use lockscope_core::systems::{Activity, Registry, Step};
 
 use super::account::{Account, Moment, Progress};
 use super::short_names::name_in_sentence;

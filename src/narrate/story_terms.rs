@@ -1,18 +1,14 @@
 //! How a lesson displays its data, such as `Bob` instead of `owner = 2`, and what it calls its
 //! rules.
-//!
-//! `Lesson` is part of the released API and cannot get new fields. So these settings are stored
-//! under a separate key of the packed lesson, which earlier releases ignore.
 
 use std::any::Any;
 use std::collections::BTreeMap;
-use std::rc::Rc;
+use std::sync::Arc;
 
-use lockscope_core::internal::{Presentation, presentation};
 use lockscope_core::judge::{EventSpec, OwnEvent};
-use lockscope_core::run::Run;
+use lockscope_core::run::{Presentation, Run};
 use lockscope_core::sim::{Micros, ProcId};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::format::{amount, one_line, span};
 use super::short_names::short_name;
@@ -89,29 +85,69 @@ pub enum ValueFormat {
     Names(Vec<String>),
 }
 
-/// The one key of a packed lesson that this module deserialises.
-#[derive(Deserialize)]
-struct Packed {
-    story_terms: Option<StoryTerms>,
-}
+/// A lesson's [`StoryTerms`], if it has any.
+///
+/// They are a trait object, so that code which only passes them on does not link their formatting.
+#[derive(Clone, Default, Debug)]
+pub struct SharedTerms(Option<Arc<dyn Presentation>>);
 
-impl StoryTerms {
+impl SharedTerms {
     /// The key of the terms in a packed lesson.
     pub const KEY: &str = "story_terms";
 
-    /// The terms in a packed lesson, if it has any.
-    pub fn unpack(text: &str) -> Option<Rc<dyn Presentation>> {
-        serde_json::from_str::<Packed>(text).ok()?.story_terms?.shared()
+    /// The terms in a packed lesson.
+    pub fn unpack(text: &str) -> SharedTerms {
+        #[derive(Deserialize)]
+        struct Packed {
+            story_terms: StoryTerms,
+        }
+        let packed = serde_json::from_str::<Packed>(text);
+        packed.map(|packed| packed.story_terms.into()).unwrap_or_default()
     }
 
-    /// Wraps the terms so that they can be attached to runs. `None` if they are empty.
-    pub fn shared(self) -> Option<Rc<dyn Presentation>> {
-        (self != StoryTerms::default()).then(|| Rc::new(self) as _)
+    /// Whether the lesson defines none.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_none()
     }
 
+    /// The terms themselves.
+    pub fn get(&self) -> Option<&StoryTerms> {
+        let terms: &dyn Any = self.0.as_deref()?;
+        terms.downcast_ref()
+    }
+
+    /// Makes the pictures and texts of a run use these terms.
+    pub fn attach_to(&self, run: &Run) {
+        if let Some(terms) = &self.0 {
+            run.present(terms);
+        }
+    }
+}
+
+impl From<StoryTerms> for SharedTerms {
+    fn from(terms: StoryTerms) -> SharedTerms {
+        SharedTerms((terms != StoryTerms::default()).then(|| Arc::new(terms) as _))
+    }
+}
+
+impl PartialEq for SharedTerms {
+    fn eq(&self, other: &SharedTerms) -> bool {
+        self.get() == other.get()
+    }
+}
+
+impl Eq for SharedTerms {}
+
+impl Serialize for SharedTerms {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.get().serialize(serializer)
+    }
+}
+
+impl StoryTerms {
     /// The terms of a run's lesson, if it has any.
     pub fn of(run: &Run) -> Option<&StoryTerms> {
-        let terms: &dyn Any = &**presentation(run)?;
+        let terms: &dyn Any = run.presentation()?;
         terms.downcast_ref()
     }
 

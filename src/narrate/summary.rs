@@ -1,11 +1,10 @@
 //! The one-line summary under the picture: what clients believe, what the service says, and what
 //! the resource has seen.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::LockId;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, ProcId, World};
-use lockscope_core::systems::{Fact, Locks};
+use lockscope_core::systems::{Fact, Locks, Mechanism};
 
 use super::account::{Account, Moment, Tenure};
 use super::articles::sentence_case;

@@ -4,9 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use lockscope_core::internal::{ProgramLine, turns};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, MsgId, ProcId, What};
+use lockscope_core::sim::{EventId, MsgId, ProcId, ProgramLine, What};
 
 use super::articles::sentence_case;
 use super::format::{and, one_line};
@@ -30,7 +29,7 @@ pub(super) fn typed_commands(run: &Run) -> BTreeMap<EventId, String> {
         return lines;
     }
     let replies = replies(run);
-    for turn in turns(run) {
+    for turn in run.turns() {
         let ProgramLine { client, written_in, index, .. } = turn.line;
         let text = programs[usize::from(client.0)][written_in].get(index);
         let Some(command) = text.and_then(|text| command_of(text)) else { continue };

@@ -1,7 +1,6 @@
 //! Formats a run's data with its lesson's labels and formats, falling back on raw names and
 //! numbers.
 
-use lockscope_core::internal::presentation;
 use lockscope_core::judge::{CellId, Finding, OwnEvent};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
@@ -11,7 +10,7 @@ use super::format::amount;
 /// The lesson's label for a cell, or else the cell's name.
 pub fn cell_label(run: &Run, cell: CellId) -> &str {
     let name = run.names().cell(cell);
-    presentation(run).and_then(|terms| terms.label(name)).unwrap_or(name)
+    run.presentation().and_then(|terms| terms.label(name)).unwrap_or(name)
 }
 
 /// Whether the lesson gives a cell a label that differs from its name.
@@ -21,7 +20,7 @@ pub fn has_label(run: &Run, cell: CellId) -> bool {
 
 /// A cell's value in the lesson's format. `None` if the lesson has no format for it.
 pub fn cell_value(run: &Run, cell: CellId, value: i64, now: Micros) -> Option<String> {
-    presentation(run)?.value(run, run.names().cell(cell), value, now)
+    run.presentation()?.value(run, run.names().cell(cell), value, now)
 }
 
 /// A cell's value in the lesson's format, or else as a number.
@@ -39,19 +38,19 @@ pub fn pictured_value(run: &Run, cell: CellId, value: i64, now: Micros) -> Strin
 
 /// The value in a system-specific event, in the lesson's format or else as a number.
 pub fn reported_value(run: &Run, event: &OwnEvent, now: Micros) -> Option<String> {
-    let shown = presentation(run).and_then(|terms| terms.reported_value(run, event, now));
+    let shown = run.presentation().and_then(|terms| terms.reported_value(run, event, now));
     shown.or(event.value.map(|value| value.to_string()))
 }
 
 /// The lesson's label for a column, or else the column's name.
 pub fn column_label<'r>(run: &'r Run, table: &str, column: &'r str) -> &'r str {
-    presentation(run).and_then(|terms| terms.label(&format!("{table}.{column}"))).unwrap_or(column)
+    run.presentation().and_then(|terms| terms.label(&format!("{table}.{column}"))).unwrap_or(column)
 }
 
 /// A column's value in the lesson's format, or else as a number.
 pub fn column_value(run: &Run, (table, column): (&str, &str), value: i64, now: Micros) -> String {
     let name = format!("{table}.{column}");
-    let shown = presentation(run).and_then(|terms| terms.value(run, &name, value, now));
+    let shown = run.presentation().and_then(|terms| terms.value(run, &name, value, now));
     shown.unwrap_or_else(|| value.to_string())
 }
 
@@ -79,7 +78,7 @@ pub struct NamedRule<'r> {
 
 /// The run's invariant, or else its final condition, if the lesson has named it.
 pub fn named_rule(run: &Run) -> Option<NamedRule<'_>> {
-    let (terms, scenario) = (presentation(run)?, &run.compiled.scenario);
+    let (terms, scenario) = (run.presentation()?, &run.compiled.scenario);
     let named = |condition: &Option<String>| terms.rule(condition.as_ref()?);
     let invariant = named(&scenario.invariant);
     let (name, is_final) =

@@ -1,6 +1,5 @@
 //! The answer to "Why not?": the condition that a node waits for, and the rule behind a belief.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, Interval, LockId, Operation, Reason, Rejection, SessionState, Testimony,
 };
@@ -8,7 +7,7 @@ use lockscope_core::run::{Run, event, why as causes};
 use lockscope_core::sim::{
     Event, EventId, Micros, MsgId, Outcome, ProcId, TaskState, Waiting, What, World,
 };
-use lockscope_core::systems::{Fact, Locks};
+use lockscope_core::systems::{Fact, Locks, Mechanism};
 
 use super::account::Account;
 use super::articles::sentence_case;

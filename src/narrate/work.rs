@@ -1,9 +1,9 @@
 //! Sentences about pieces of work: what was done twice, missed, lost or left half done.
 
-use lockscope_core::internal::NO_ROW_KIND;
 use lockscope_core::judge::{Finding, OwnEvent, Repeat, RowId, Section, Subject, Testimony, Work};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::EventId;
+use lockscope_core::systems::NO_ROW_KIND;
 
 use super::format::{and, capital, count, one_line, quoted, times};
 use super::headline_clauses::in_total;

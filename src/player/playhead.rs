@@ -25,7 +25,6 @@ pub struct Playhead {
 
 impl Playhead {
     /// The same position for the cluster.
-    #[doc(hidden)]
     pub fn moment(self) -> Moment {
         Moment { event: self.event, at: self.at }
     }

@@ -4,9 +4,9 @@
 //! after a step back, and when the run is opened from a link.
 
 use lockscope_cluster::{Moment, fix, short_name};
-use lockscope_core::internal::Check;
 use lockscope_core::run::{Edit, NodeKind, Run, parse_edit};
 use lockscope_core::sim::{EventId, Micros, What};
+use lockscope_core::systems::Check;
 use lockscope_narrate as narrate;
 use lockscope_state::{State, own_edits};
 

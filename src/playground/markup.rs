@@ -2,7 +2,7 @@
 //! the program takes over. Each button names its job in `data-press`.
 
 use lockscope_cluster::fix;
-use lockscope_core::internal::Check;
+use lockscope_core::systems::Check;
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_narrate::isolated;
 use lockscope_state::caption_markup::caption_markup;

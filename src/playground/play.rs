@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Act, Controls, Options, RowFault, fix, hand};
-use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::systems::Check;
 use lockscope_diagram::MOST_HUES;
 use lockscope_lesson::{Defence, SourceText, Variant};
 use lockscope_narrate::Tone;

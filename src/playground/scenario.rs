@@ -106,7 +106,7 @@ impl Playground {
     /// Reads what [`Playground::pack`] has written.
     pub fn unpack(text: &str) -> Option<Playground> {
         let Packed { scenarios, comparison } = serde_json::from_str(text).ok()?;
-        Some(Playground { lesson: lesson::unpack(text).ok()?, scenarios, comparison })
+        Some(Playground { lesson: lesson::unpack_without_terms(text).ok()?, scenarios, comparison })
     }
 
     /// The name and the title of each scenario of a tab.

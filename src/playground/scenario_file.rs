@@ -94,9 +94,7 @@ impl Playground {
             mistakes.extend(mistake.map(|mistake| located(&text, &mistake)));
             variants.push(playing.into_variant());
         }
-        let lesson =
-            Lesson { variants, beats: Vec::new(), defences: Vec::new(), ..self.lesson.clone() };
-        Ok((lesson, mistakes))
+        Ok((self.lesson.with_only(variants), mistakes))
     }
 
     /// Parses and adds the scenarios, plus a default guided round for each of their tabs that lacks

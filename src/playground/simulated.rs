@@ -54,6 +54,7 @@ impl Simulated {
     }
 }
 
-fn open(lesson: Lesson, place: &Destination) -> Option<State> {
-    State::open_without_workbench(Lesson { picture: PictureKind::Cluster, ..lesson }, place).ok()
+fn open(mut lesson: Lesson, place: &Destination) -> Option<State> {
+    lesson.picture = PictureKind::Cluster;
+    State::open_without_workbench(lesson, place).ok()
 }

@@ -133,7 +133,9 @@ impl Playing {
     /// The scenario's variant, with the actions of the stops passed so far as its edits.
     pub fn into_variant(mut self) -> Variant {
         let edits = self.edits.into_iter().map(|text| SourceText { text, ..SourceText::default() });
-        Variant { edits: edits.collect(), ..self.lesson.variants.swap_remove(0) }
+        let mut variant = self.lesson.variants.swap_remove(0);
+        variant.edits = edits.collect();
+        variant
     }
 
     /// Goes to a stop, tests its assertions, places its beats, and does its press.

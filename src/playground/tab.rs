@@ -40,8 +40,7 @@ pub fn joins(name: &str) -> impl Iterator<Item = &str> {
 
 /// The file as a lesson with only this tab's variant.
 pub fn lesson_of(file: &Lesson, tab: usize) -> Option<Lesson> {
-    let variants = vec![file.variants.get(tab)?.clone()];
-    Some(Lesson { variants, beats: Vec::new(), defences: Vec::new(), ..file.clone() })
+    Some(file.with_only(vec![file.variants.get(tab)?.clone()]))
 }
 
 /// A variant with one more client, which starts at this time. The clients' programs repeat in
@@ -57,7 +56,8 @@ pub fn with_client(lesson: &Lesson, variant: &Variant, start: Micros) -> Option<
     let id =
         ('a'..='z').map(|letter| format!("client-{letter}")).find(|id| !now.contains_key(id))?;
     // A variant of another system replaces all clients if it names one.
-    let mut larger = Variant { clients: now, ..variant.clone() };
+    let mut larger = variant.clone();
+    larger.clients = now;
     larger.clients.insert(id, client);
     larger.name += &format!("{JOINS}{start}");
     Some(larger)
@@ -81,7 +81,8 @@ pub fn of_scenario(lesson: &Lesson, scenario: &Scenario) -> Option<Variant> {
     }
     let edit = |text: &String| SourceText { text: text.clone(), ..SourceText::default() };
     variant.edits.extend(scenario.edits.iter().map(edit));
-    Some(Variant { name: scenario.variant.clone(), ..variant })
+    variant.name.clone_from(&scenario.variant);
+    Some(variant)
 }
 
 /// This tab's variant with a name.

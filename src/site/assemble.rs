@@ -44,13 +44,11 @@ impl Site {
     }
 
     /// Gives the site a public address, unless its course names one.
-    #[doc(hidden)]
     pub fn default_address(&mut self, address: String) {
         self.layout.course.address.get_or_insert(address);
     }
 
     /// Names the repository for *Report a mistake*, unless the course names one.
-    #[doc(hidden)]
     pub fn default_repository(&mut self, address: String) {
         self.layout.course.repository.get_or_insert(address);
     }

@@ -13,16 +13,6 @@ pub const DOCS: &str = "docs/";
 /// Where `cargo xtask build` leaves the bundle in a clone.
 pub const IN_A_CLONE: &str = "target/lockscope.bundle";
 
-/// Joins files into a bundle. It is a released function; xtask has its own, because it uses no package.
-pub fn join(files: &Files) -> Vec<u8> {
-    let mut bundle = Vec::new();
-    for (name, bytes) in files {
-        bundle.extend(format!("{} {name}\n", bytes.len()).as_bytes());
-        bundle.extend(bytes);
-    }
-    bundle
-}
-
 /// The files of one folder of a bundle, by their paths below it.
 pub fn folder(mut bundle: &[u8], folder: &str) -> Files {
     let entries = std::iter::from_fn(|| {
@@ -39,14 +29,13 @@ pub fn folder(mut bundle: &[u8], folder: &str) -> Files {
 
 #[cfg(test)]
 mod tests {
-    use super::{Files, folder, join};
+    use super::{Files, folder};
 
     #[test]
     fn a_folder_comes_back_whole_and_alone() {
-        let entries = [("a/x y", &b"3 a/z\n\xff"[..]), ("a/z", b""), ("b/x", b"other")];
-        let bundle = join(&entries.map(|(name, bytes)| (name.into(), bytes.into())).into());
-        let expected = [("x y".into(), entries[0].1.into()), ("z".into(), Vec::new())];
-        assert_eq!(folder(&bundle, "a/"), Files::from(expected));
+        let bundle = b"7 a/x y\n3 a/z\n\xff0 a/z\n5 b/x\nother";
+        let expected = [("x y".into(), b"3 a/z\n\xff".into()), ("z".into(), Vec::new())];
+        assert_eq!(folder(bundle, "a/"), Files::from(expected));
         assert!(folder(&[], "a/").is_empty());
     }
 }

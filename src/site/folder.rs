@@ -99,7 +99,6 @@ impl Folder {
     ///
     /// # Errors
     /// The folder cannot be read.
-    #[doc(hidden)]
     pub fn problem_files(&self) -> Result<Vec<String>, String> {
         Ok(self.files_among_problems()?.into_iter().filter(|name| self.is_problem(name)).collect())
     }
@@ -114,7 +113,6 @@ impl Folder {
 
     /// Whether a file is meant as a problem, even if it has mistakes. A folder may be older than
     /// problems, and have TOML files for another purpose.
-    #[doc(hidden)]
     pub fn is_problem(&self, name: &str) -> bool {
         let text = self.text(name).ok().flatten().unwrap_or_default();
         let has_line = |start| text.lines().any(|line| line.trim_start().starts_with(start));
@@ -155,7 +153,6 @@ impl Folder {
     ///
     /// # Errors
     /// One line for each error, with its file and position.
-    #[doc(hidden)]
     pub fn problem(&self, name: &str) -> Result<ProblemFile, String> {
         let shown = self.shown(name);
         let text = self.text(name)?.ok_or_else(|| format!("{shown}: there is no such file"))?;
@@ -168,7 +165,6 @@ impl Folder {
     ///
     /// # Errors
     /// A file is wrong, or two have the same id.
-    #[doc(hidden)]
     pub fn problems(&self) -> Result<Vec<Problem>, String> {
         Ok(self.problems_with_solutions()?.into_iter().map(|file| file.problem).collect())
     }
@@ -190,7 +186,6 @@ impl Folder {
     }
 
     /// The name that a file has on disk. It may have capitals, or end in `.txt`.
-    #[doc(hidden)]
     pub fn spelling(&self, name: &str) -> Option<String> {
         let Folder::Disk(path) = self else { return None };
         let names = [name.to_owned(), format!("{name}.txt")];

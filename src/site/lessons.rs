@@ -1,74 +1,59 @@
 //! Packs the lesson files as JSON and adds their static pages.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lockscope_lesson::{self as lesson, Lesson, Located, NextLesson};
-use lockscope_narrate::StoryTerms;
 
 use super::files::{Files, content_hash};
 use super::folder::Folder;
-use crate::pages::first_slide::first_slide_with_terms;
+use crate::pages::first_slide::first_slide;
 use crate::pages::{self, Course};
 use crate::terms::Term;
 use crate::unwritten::Unwritten;
 
-/// Each edition's own names for its data, keyed by the stem of the edition's file names.
-pub type AllTerms = BTreeMap<String, StoryTerms>;
-
-/// Reads every edition of every lesson in the folders, with their terms. A lesson in an earlier
-/// folder overrides those with the same id in later ones. The returned flag says whether that
-/// happened.
+/// Reads every edition of every lesson in the folders. A lesson in an earlier folder overrides
+/// those with the same id in later ones. The returned flag says whether that happened.
 pub fn gather(
     folders: &[&Folder],
     warnings: &mut Vec<String>,
-) -> Result<(Vec<Lesson>, bool, AllTerms), String> {
+) -> Result<(Vec<Lesson>, bool), String> {
     let (mut lessons, mut hides) = (Vec::<Lesson>::new(), false);
-    let mut all_terms = Vec::new();
     for folder in folders {
         let mut more = read_and_warn(folder, warnings)?;
         hides |= more
-            .extract_if(.., |(lesson, _)| lessons.iter().any(|earlier| earlier.id == lesson.id))
+            .extract_if(.., |lesson| lessons.iter().any(|earlier| earlier.id == lesson.id))
             .count()
             > 0;
-        let (more, terms): (Vec<_>, Vec<_>) = more.into_iter().unzip();
         lessons.extend(more);
-        all_terms.extend(terms);
     }
     mark_outdated(&mut lessons);
-    let all_terms = lessons.iter().map(Lesson::stem).zip(all_terms).collect();
-    Ok((lessons, hides, all_terms))
+    Ok((lessons, hides))
 }
 
 /// Puts each edition into `files`, as the JSON that the page fetches.
-pub fn pack(lessons: &mut [Lesson], terms: &AllTerms, course: &Course, files: &mut Files) {
+pub fn pack(lessons: &mut [Lesson], course: &Course, files: &mut Files) {
     link_course(lessons, course);
     for lesson in lessons {
-        let packed = lesson::pack_with_terms(lesson, &terms[&lesson.stem()]);
-        files.insert(format!("lessons/{}.json", lesson.stem()), packed.into());
+        files.insert(format!("lessons/{}.json", lesson.stem()), lesson::pack(lesson).into());
     }
 }
 
 /// Each edition of each lesson of a folder.
 pub fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
-    Ok(read_and_warn(folder, &mut Vec::new())?.into_iter().map(|(lesson, _)| lesson).collect())
+    read_and_warn(folder, &mut Vec::new())
 }
 
-fn read_and_warn(
-    folder: &Folder,
-    warnings: &mut Vec<String>,
-) -> Result<Vec<(Lesson, StoryTerms)>, String> {
-    let mut lessons: Vec<(Lesson, StoryTerms)> = Vec::new();
+fn read_and_warn(folder: &Folder, warnings: &mut Vec<String>) -> Result<Vec<Lesson>, String> {
+    let mut lessons: Vec<Lesson> = Vec::new();
     for name in folder.list()?.lessons {
         let (file, draft) = (folder.shown(&name), folder.draft(&name)?);
         warnings.extend(draft.surprises().iter().map(|note| format!("{file}:{note}")));
-        let terms = draft.story_terms().clone();
         let lesson = draft.published().map_err(|errors| complaint(&file, &errors))?;
         let Lesson { id, edition, .. } = &lesson;
-        if lessons.iter().any(|(other, _)| (&other.id, &other.edition) == (id, edition)) {
+        if lessons.iter().any(|other| (&other.id, &other.edition) == (id, edition)) {
             return Err(format!("{file}: another file is edition {edition} of the lesson {id}"));
         }
-        lessons.push((lesson, terms));
+        lessons.push(lesson);
     }
     Ok(lessons)
 }
@@ -120,7 +105,6 @@ pub fn version(files: &Files) -> String {
 /// its hand-out and the picture on its card. A lesson `ID-teacher` keeps that address.
 pub fn add_pages(
     lessons: Vec<Lesson>,
-    mut story_terms: AllTerms,
     course: &Course,
     terms: &Arc<[Term]>,
     unwritten: &mut Unwritten,
@@ -150,13 +134,8 @@ pub fn add_pages(
                 });
             }
         }
-        let own_terms = story_terms.remove(&stem).unwrap_or_default();
         unwritten.add(format!("lessons/{stem}.html"), move |shell| {
-            let first = lesson
-                .newest_edition
-                .is_none()
-                .then(|| first_slide_with_terms(&lesson, &own_terms))
-                .flatten();
+            let first = lesson.newest_edition.is_none().then(|| first_slide(&lesson)).flatten();
             Ok(pages::lesson_page(&lesson, first.as_ref(), shell))
         });
     }
@@ -182,10 +161,10 @@ mod tests {
     fn editions_know_the_newest_one_and_the_next_lesson() {
         let any =
             lesson::parse(include_str!("../../tests/released/lessons/01-break-it.md")).unwrap();
-        let mut lessons = [("a", 3), ("b", 1), ("a", 1), ("a", 2)].map(|(id, edition)| Lesson {
-            id: id.into(),
-            edition,
-            ..any.clone()
+        let mut lessons = [("a", 3), ("b", 1), ("a", 1), ("a", 2)].map(|(id, edition)| {
+            let mut lesson = any.clone();
+            (lesson.id, lesson.edition) = (id.into(), edition);
+            lesson
         });
         mark_outdated(&mut lessons);
         link_course(&mut lessons, &Course::default());

@@ -49,8 +49,6 @@ pub use playground::{
 };
 pub use preview::Preview;
 pub use program::{ChunkFiles, Program};
-#[allow(deprecated)]
-pub use scripts::IMPORTED;
 pub use single_file::check_file;
 pub use terms::{Term, read as read_terms};
 pub use unused_files::unused_files;

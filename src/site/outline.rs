@@ -60,7 +60,7 @@ impl Outline {
         let mut course = index_page::course(folder)?;
         let folders = if course.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
         let mut warnings = unused_files(folder);
-        let (mut editions, hides, story_terms) = lessons::gather(&folders, &mut warnings)?;
+        let (mut editions, hides) = lessons::gather(&folders, &mut warnings)?;
         let newest = |editions: &[Lesson]| {
             let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
             newest.cloned().collect::<Arc<[Lesson]>>()
@@ -69,14 +69,14 @@ impl Outline {
             course.borrow_groups(index_page::course(built_in)?, &newest(&editions));
             course.borrow_challenges(index_page::course(built_in)?, &lessons::read(folder)?);
         }
-        lessons::pack(&mut editions, &story_terms, &course, &mut files);
+        lessons::pack(&mut editions, &course, &mut files);
         let lessons = newest(&editions);
         let translated = match course.language {
             Some(_) => lessons::read(folder)?.iter().flat_map(lessons::pages_of).collect(),
             None => BTreeSet::new(),
         };
         let terms = terms::add(folder, built_in, &mut files)?.into();
-        lessons::add_pages(editions, story_terms, &course, &terms, &mut unwritten, &mut warnings);
+        lessons::add_pages(editions, &course, &terms, &mut unwritten, &mut warnings);
         let problem_files =
             problems::add(&folders, &lessons, &mut files, &mut unwritten, &mut warnings)?;
         let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));

@@ -110,7 +110,8 @@ fn earlier_edition(folder: &Folder, edition: u32) -> Result<Option<Playground>, 
     if folder.text(&name)?.is_none() {
         return Ok(None);
     }
-    let mut file = Playground::of(Lesson { edition, ..runnable(folder, &name)? });
+    let mut file = Playground::of(runnable(folder, &name)?);
+    file.lesson.edition = edition;
     add_scenarios(&mut file, folder, &name)?;
     Ok(Some(file))
 }

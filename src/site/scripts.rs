@@ -28,10 +28,6 @@ pub const ON_DEMAND: [&str; 8] = [
     "revision-rules.js",
 ];
 
-/// The modules that version 0.2.0 imported.
-#[deprecated(since = "0.4.0", note = "the page imports more modules")]
-pub const IMPORTED: [&str; 5] = *MODULES.first_chunk().unwrap();
-
 /// The addresses of the [`MODULES`].
 pub type Imports = [String; MODULES.len()];
 

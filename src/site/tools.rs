@@ -193,7 +193,9 @@ impl<T> ToolFile<T> {
 fn sandbox(folders: &[&Folder]) -> Result<Option<Lesson>, String> {
     let name = "sandbox.toml";
     let Some((folder, _)) = find(folders, name)? else { return Ok(None) };
-    Ok(Some(Lesson { id: SANDBOX.into(), ..scenario(folder, name)? }))
+    let mut sandbox = scenario(folder, name)?;
+    sandbox.id = SANDBOX.into();
+    Ok(Some(sandbox))
 }
 
 /// The scenarios beside each advisor's file. An earlier folder hides the same file of a later one.

@@ -29,7 +29,6 @@ pub enum Action {
     Page(PageAction),
     Select(SelectAction),
     /// A press on the cluster, at this time of the run.
-    #[doc(hidden)]
     Hand(lockscope_cluster::Act, Micros),
 }
 
@@ -141,7 +140,6 @@ pub enum TaskAction {
     /// Puts a task's solution in place of the edits.
     Solve,
     /// Takes back all of the learner's edits.
-    #[doc(hidden)]
     Restart,
 }
 
@@ -163,10 +161,6 @@ pub enum DebateAction {
 /// Sets the run against other runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SearchAction {
-    /// Finds the threshold duration of the edit with this index. `None` closes the result.
-    Threshold(Option<usize>),
-    /// Finds the shortest pause that does harm, in this run or else in a run of the lesson.
-    ShortestPause,
     /// Compares the current run with another. `None` closes the comparison.
     Compare(Option<Against>),
     /// Puts one of the two compared runs on screen.
@@ -215,10 +209,8 @@ pub enum PageAction {
     /// The download of the workbench's code has ended. The page then repeats the actions that waited.
     WorkbenchLoadEnded,
     /// Asks for the verdict's explanation, whose code loads with the workbench.
-    #[doc(hidden)]
     Explain,
     /// Makes the history the dense diagram, or the story's again.
-    #[doc(hidden)]
     EveryMessage(bool),
     /// Opens the workbench at a tab.
     Tab(Tab),

@@ -12,27 +12,23 @@ use super::page_state::{HiddenDetails, Leg};
 impl State {
     /// Attaches a scenario's beats and stops to the shown run. Before the last of these stops, the
     /// only other automatic stops are at harm and at rejected writes.
-    #[doc(hidden)]
     pub fn guide(&mut self, legs: Vec<Leg>) {
         Rc::make_mut(&mut self.show).page.legs = legs.into();
         self.lay_out();
     }
 
     /// The details that the pictures leave out for now.
-    #[doc(hidden)]
     pub fn hidden_details(&self) -> HiddenDetails {
         self.show.page.hidden
     }
 
     /// Leaves these details out of the pictures, and shows all others.
-    #[doc(hidden)]
     pub fn hide_details(&mut self, hidden: HiddenDetails) {
         Rc::make_mut(&mut self.show).page.hidden = hidden;
         self.lay_out();
     }
 
     /// Whether a scenario has given this run its beats.
-    #[doc(hidden)]
     pub fn is_guided(&self) -> bool {
         !self.show.page.legs.is_empty()
     }
@@ -43,7 +39,6 @@ impl State {
     }
 
     /// Makes it an experiment on a page without a verdict, where time cannot pass a standstill.
-    #[doc(hidden)]
     pub fn begin_free_play(&mut self) {
         self.begin_experiment();
         Rc::make_mut(&mut self.show).page.is_free_play = true;
@@ -53,13 +48,11 @@ impl State {
     }
 
     /// Whether [`State::begin_free_play`] has been called for the run on screen.
-    #[doc(hidden)]
     pub fn is_free_play(&self) -> bool {
         self.show.page.is_free_play
     }
 
     /// The beat on screen. A story's words stand in the panel, and a crowd has too much news to wait for.
-    #[doc(hidden)]
     pub fn stage_beat(&self) -> Option<StageBeat> {
         let is_told = self.playback.playing
             && !self.is_travelling()
@@ -71,7 +64,6 @@ impl State {
 
     /// The current beat, if playback is running and the scenario gives the beat a duration. The
     /// stage dims whatever that beat is not about.
-    #[doc(hidden)]
     pub fn written_beat(&self) -> Option<&StageBeat> {
         let event = self.head.event.unwrap_or(0);
         let mut beats = self.show.page.legs.iter().flat_map(|leg| &leg.beats);
@@ -91,13 +83,11 @@ impl State {
     }
 
     /// Whether the playhead stands at the [`State::conclusion`].
-    #[doc(hidden)]
     pub fn is_at_conclusion(&self) -> bool {
         self.conclusion().is_some_and(|answer| Some(answer.event) == self.head.event)
     }
 
     /// Where an experiment without harm or rejection has its answer.
-    #[doc(hidden)]
     pub fn conclusion(&self) -> Option<Conclusion> {
         let cluster = self.show.page.is_experiment.then(|| self.show.cluster())?;
         cluster

@@ -385,13 +385,13 @@ impl State {
             return None;
         }
         if branch.id == self.work.branch {
-            return Some((self.show.ending.tone(), self.show.headline.word.clone()));
+            return Some((self.show.headline.ending.tone(), self.show.headline.word.clone()));
         }
         if let Some(known) = self.work.verdicts.borrow().get(&branch.id) {
             return known.clone();
         }
         let run = self.run_of(&branch.run_key).ok();
-        let said = run.map(|run| (narrate::Ending::of(&run).tone(), narrate::result(&run).word));
+        let said = run.map(|run| narrate::result(&run)).map(|said| (said.ending.tone(), said.word));
         self.work.verdicts.borrow_mut().insert(branch.id, said.clone());
         said
     }

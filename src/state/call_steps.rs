@@ -11,7 +11,6 @@ use super::announcer::Announcement;
 impl State {
     /// Whether a step is one row of the diagram. An exercise may need a message that is still
     /// under way, so it steps by events too.
-    #[doc(hidden)]
     pub fn steps_by_call(&self) -> bool {
         !self.workbench && self.tasks.level.is_none() && self.selection.perspective.is_none()
     }
@@ -50,7 +49,6 @@ impl State {
     }
 
     /// The rows that the last step has completed, as sentences for somebody who cannot see them.
-    #[doc(hidden)]
     pub fn stepped_rows(&self) -> String {
         let (texts, pending) = (self.show.story_rows.texts.iter(), self.pending_events());
         let completed = texts.filter(|text| Some(text.completed.0) == self.head.event);
@@ -59,7 +57,6 @@ impl State {
     }
 
     /// The words under the pictures: the beat, what a step's call was for, or else how things stand.
-    #[doc(hidden)]
     pub fn caption(&self) -> Caption {
         if let Some(beat) = self.stage_beat() {
             return beat.caption;
@@ -71,13 +68,11 @@ impl State {
     }
 
     /// The words of the stop after a harmless fault, while time stands there.
-    #[doc(hidden)]
     pub fn harmless_caption(&self) -> Option<Caption> {
         self.conclusion().filter(|_| self.is_at_conclusion() && !self.playback.playing)?.caption
     }
 
     /// What the learner's last step has shown, until something else moves the playhead.
-    #[doc(hidden)]
     pub fn step_in_words(&self) -> Option<String> {
         let event = self.head.event.filter(|_| self.stage.stepped)?;
         if self.steps_by_call() { Some(self.row_in_words()) } else { self.event_told(event) }

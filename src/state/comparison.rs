@@ -85,8 +85,7 @@ impl Comparison {
     pub fn outcome(&self, side: usize) -> Option<String> {
         let run = *self.runs()?.get(side)?;
         let last = EventId(run.record.events.len().saturating_sub(1) as u32);
-        let judged = (narrate::Ending::of(run), &narrate::result(run));
-        let (_, verdict) = narrate::verdict_line(run, judged, last, true);
+        let (_, verdict) = narrate::verdict_line(run, &narrate::result(run), last, true);
         Some(match self.wakeups(side) {
             Some(count) => strings::with_wakeups(&verdict, count),
             None => verdict,

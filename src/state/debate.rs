@@ -29,7 +29,6 @@ impl State {
 
     /// Whether the stage shows the table of claims instead of the pictures. A debate's last part
     /// does, because no single run sums up a debate.
-    #[doc(hidden)]
     pub fn shows_claims(&self) -> bool {
         matches!(self.slide().content, Content::Part(beat) if self.ends_debate(beat))
             && self.shows_story()

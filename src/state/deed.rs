@@ -22,7 +22,6 @@ impl State {
     }
 
     /// The deed whose run plays now. The words on screen still describe the run before it.
-    #[doc(hidden)]
     pub fn playing_deed(&self) -> Option<&Deed> {
         self.deed().filter(|deed| self.is_travelling() && deed.goal.is_none())
     }

@@ -129,7 +129,7 @@ impl State {
         self.edit(variant, edits, None, String::new());
         let event = event.max(self.show.decided);
         self.jump_and_say(self.show.head(Some(event)));
-        (self.found, self.dialog) = (None, None);
+        self.dialog = None;
     }
 
     fn reseed(&mut self, seed: u64) {

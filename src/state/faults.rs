@@ -175,7 +175,6 @@ impl State {
 
     /// The words before which the client can still be paused, [`OCCASIONS`] first. A pause before a
     /// wait is like one before the next word.
-    #[doc(hidden)]
     pub fn occasions(&self, client: ProcId) -> Vec<&'static str> {
         let coming = self.show.run.compiled.coming_words(client, EventId(self.happened() as u32));
         let mut words = Vec::from_iter(coming.iter().map(|next| next.0));

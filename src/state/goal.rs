@@ -30,14 +30,12 @@ impl State {
     }
 
     /// Whether the slide sets a goal.
-    #[doc(hidden)]
     pub fn has_goal(&self) -> bool {
         self.goal().is_some()
     }
 
     /// Whether the shown run is the learner's attempt at the slide's goal. The run that *Show me*
     /// plays does not count.
-    #[doc(hidden)]
     pub fn is_attempt(&self) -> bool {
         let variant = self.slide().variant;
         self.has_goal()
@@ -48,7 +46,6 @@ impl State {
 
     /// The name of the first live (editable) number in the goal's text, such as `pause`. If there
     /// is one, the learner reaches the goal by changing it.
-    #[doc(hidden)]
     pub fn number_of_goal(&self) -> Option<&str> {
         let Content::Part(beat) = self.slide().content else { return None };
         let blocks = self.goal().map(|_| &self.lesson.beats[beat].blocks)?;
@@ -73,7 +70,6 @@ impl State {
 
     /// The feedback on an attempt: `You did it.`, or `Not yet.` and the reason. `None` during
     /// playback, or if the run is not an attempt.
-    #[doc(hidden)]
     pub fn attempt_in_words(&self) -> Option<String> {
         (self.is_attempt() && !self.playback.playing).then(|| {
             self.missing_for_goal()

@@ -15,7 +15,6 @@ use super::{State, own_edits, strings};
 
 impl State {
     /// Whether the stage takes presses. The dense diagram and a node's perspective are for reading.
-    #[doc(hidden)]
     pub fn takes_presses(&self) -> bool {
         let is_for_reading = self.shows_full_picture() || self.selection.perspective.is_some();
         self.selection.view == View::Cluster || !is_for_reading
@@ -75,7 +74,6 @@ impl State {
 
     /// Where a press at this time takes effect. At the run's limit no time is left for its
     /// consequences, so it goes back to the standstill, since which nothing has changed.
-    #[doc(hidden)]
     pub fn moment_of_press(&self, now: Micros) -> Playhead {
         // A slide may stand between two events of one instant.
         let head = if now <= self.head.at { self.head } else { self.show.head_at(now) };
@@ -84,7 +82,6 @@ impl State {
     }
 
     /// Whether it is too late for any press on the cluster.
-    #[doc(hidden)]
     pub fn is_too_late(&self) -> bool {
         player::is_over(&self.show.run, self.moment_of_press(self.head.at))
     }
@@ -186,7 +183,6 @@ impl State {
     }
 
     /// Whether free play has reached its standstill. Time then waits until the learner changes something.
-    #[doc(hidden)]
     pub fn is_stuck(&self) -> bool {
         self.is_free_play() && self.reached_wait() == Some(Wait::Standstill)
     }
@@ -208,7 +204,6 @@ impl State {
     }
 
     /// The press that time has stopped for. Once the learner has played on, it asks for none.
-    #[doc(hidden)]
     pub fn asked_act(&self) -> Option<Act> {
         let awaited = self.awaited_act().map(|(act, _)| act);
         if self.is_stuck() {
@@ -223,7 +218,6 @@ impl State {
     }
 
     /// Whether time stands for a press.
-    #[doc(hidden)]
     pub fn awaits_hand(&self) -> bool {
         self.awaited_act().is_some()
     }
@@ -262,7 +256,6 @@ impl State {
     }
 
     /// What has happened so far, without what every run has.
-    #[doc(hidden)]
     pub fn remarks(&self) -> Vec<Remark> {
         let cluster = self.show.cluster();
         let told =
@@ -278,7 +271,6 @@ impl State {
     }
 
     /// Whether a link to this moment has other edits, and so needs a simulation of its own.
-    #[doc(hidden)]
     pub fn links_to_another_run(&self) -> bool {
         self.shortened_edits().is_some()
     }
@@ -333,7 +325,6 @@ impl State {
     }
 
     /// What the learner can do next, while time stands for that.
-    #[doc(hidden)]
     pub fn hint_for_hand(&self) -> Option<String> {
         if let Some((_, label)) = self.awaited_act() {
             return Some(strings::time_waits(&label));
@@ -346,7 +337,6 @@ impl State {
     }
 
     /// The index of the switch that [`State::hint_for_hand`] suggests after a harm.
-    #[doc(hidden)]
     pub fn suggested_fix(&self) -> Option<usize> {
         let (index, fix) = self.offered_defence()?;
         let is_needed = self.remark()?.tone == Tone::Harm && !self.edits.contains(&fix.edit.text);

@@ -4,7 +4,6 @@
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_documents::claims_table::claims_table;
 use lockscope_documents::prose::Prose;
-use lockscope_lesson::language::Summary;
 use lockscope_narrate::isolated;
 
 use super::State;
@@ -66,7 +65,7 @@ fn words(state: &State) -> Element {
         Content::Card(card) => body.push(paragraph(&lesson.cards[card].text)),
         Content::Point(point) => body.push(paragraph(&lesson.debate[point].claim)),
         Content::End => {
-            let lines = Summary::of(lesson).lines;
+            let lines = &lesson.remember.lines;
             title = lesson.ask.clone().unwrap_or(title);
             body =
                 if lines.is_empty() { vec![paragraph(&lesson.say)] } else { prose.blocks(lines) };

@@ -49,7 +49,6 @@ pub mod progress;
 pub mod race;
 pub mod race_lanes;
 mod reducer;
-mod released;
 pub mod row_menu;
 mod sandbox;
 mod sandbox_example;
@@ -84,12 +83,10 @@ pub mod workbench_logic;
 pub use action::Action;
 pub use lockscope_player::MOST_UNDO;
 pub use model::State;
-pub use open_link::{Destination, Terms};
-#[doc(hidden)]
+pub use open_link::Destination;
 pub use page_state::{HiddenDetails, Leg, Puzzle, Shown, TimingView};
 pub use playback::SPEEDS;
 pub use saved_work::Snapshot;
 pub use shown_run::own_edits;
 pub use stage::AHEAD;
-#[doc(hidden)]
 pub use timing::{TimedFault, TimingChange};

@@ -10,7 +10,6 @@ use crate::strings;
 
 impl State {
     /// The marks in each client's own program.
-    #[doc(hidden)]
     pub fn line_marks(&self) -> Vec<Vec<LineMark>> {
         let (setup, run) = (self.program_setup(), &self.show.run);
         let mut marks = vec![Vec::new(); setup.clients.len()];

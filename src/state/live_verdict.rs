@@ -8,7 +8,7 @@ use std::rc::Rc;
 use lockscope_core::judge::{Finding, Judge, Judgement, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, sort};
-use lockscope_narrate::{self as narrate, Ending, Headline};
+use lockscope_narrate::{self as narrate, Headline};
 
 /// The number of events between checkpoints.
 const APART: u32 = 4096;
@@ -23,8 +23,8 @@ pub struct LiveVerdict {
     judges: Vec<(u32, Judge)>,
     /// The events that can change the verdict. Computed on first use.
     turns: Option<Vec<u32>>,
-    /// The cached verdict, with its event, time and kind.
-    told: Option<(EventId, Micros, Rc<Headline>, Ending)>,
+    /// The cached verdict, with its event and time.
+    told: Option<(EventId, Micros, Rc<Headline>)>,
 }
 
 impl LiveVerdict {
@@ -32,16 +32,11 @@ impl LiveVerdict {
     /// run costs as much as many steps, and most steps leave the verdict unchanged.
     pub fn verdict(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<Headline> {
         self.told.take_if(|told| told.2.rest.is_empty());
-        self.tell(run, (last, now), narrate::headline_at).1
+        self.tell(run, (last, now), narrate::headline_at)
     }
 
     /// Like `verdict`, but it may lack the explanation.
-    pub(crate) fn result(
-        &mut self,
-        run: &Run,
-        last: EventId,
-        now: Micros,
-    ) -> (Ending, Rc<Headline>) {
+    pub(crate) fn result(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<Headline> {
         self.tell(run, (last, now), narrate::result_at)
     }
 
@@ -50,7 +45,7 @@ impl LiveVerdict {
         run: &Run,
         (last, now): (EventId, Micros),
         words: fn(&Run, &Judgement, EventId, Micros) -> Headline,
-    ) -> (Ending, Rc<Headline>) {
+    ) -> Rc<Headline> {
         let grows = run
             .judgement
             .findings
@@ -64,15 +59,12 @@ impl LiveVerdict {
             None => (last, now),
         };
         match &self.told {
-            Some((event, at, told, ending)) if (*event, *at) == (last, now) => {
-                (*ending, told.clone())
-            }
+            Some((event, at, told)) if (*event, *at) == (last, now) => told.clone(),
             _ => {
                 let judged = self.judge(run, last, now);
                 let told = Rc::new(words(run, &judged, last, now));
-                let ending = Ending::at(run, &judged, last, now);
-                self.told = Some((last, now, told.clone(), ending));
-                (ending, told)
+                self.told = Some((last, now, told.clone()));
+                told
             }
         }
     }

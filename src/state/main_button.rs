@@ -10,7 +10,6 @@ use super::{Action, State};
 use crate::strings;
 
 /// The page keeps the query of its address, which names the assignment.
-#[doc(hidden)]
 pub const ASSIGNMENT_ROUTE: &str = "#/lesson/homework";
 
 /// The main button.
@@ -77,7 +76,6 @@ impl State {
 
     /// Whether the summary offers the lesson's unsolved exercise beside the main button. In the
     /// class view and in homework, it does not.
-    #[doc(hidden)]
     pub fn offers_exercise(&self) -> bool {
         let exercise = self.lesson.task(Level::Help);
         self.slide().content == Content::End
@@ -88,7 +86,6 @@ impl State {
     }
 
     /// The action of the *Skip* button during playback, which jumps to the next stop.
-    #[doc(hidden)]
     pub fn skip_action(&self) -> Option<Action> {
         if self.is_travelling() {
             return Some(Action::Story(StoryAction::GoOn));
@@ -173,7 +170,6 @@ impl State {
     }
 
     /// The way on from the end of this lesson.
-    #[doc(hidden)]
     pub fn button_to_next_lesson(&self) -> MainButton {
         let class = if self.presenter.present { "?present=1" } else { "" };
         let is_case = self.lesson.report.is_some();

@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use lockscope_core::run::perspective::Perspective;
 use lockscope_core::run::{Branch, Divergence, EditNumber, Run, RunKey};
-use lockscope_core::search::{NoThreshold, Threshold};
 use lockscope_core::sim::{Micros, ProcId, Table};
 use lockscope_diagram::Frozen;
 use lockscope_lesson::{Class, Design, Lesson, Level, RunOutcome};
@@ -55,8 +54,6 @@ pub struct State {
     pub own_seed: u64,
     /// The open comparison of two runs.
     pub comparison: Option<Rc<Comparison>>,
-    /// The open result of a threshold search.
-    pub found: Option<Rc<ThresholdResult>>,
     /// The selection, view and perspective.
     pub selection: Selection,
     /// Whether the workbench is open.
@@ -189,8 +186,8 @@ pub struct Story {
     pub pace: Pace,
     /// How far the last press takes the story.
     pub stride: Stride,
+    /// Always true.
     #[deprecated(since = "0.4.0", note = "every slide waits for a press")]
-    #[doc(hidden)]
     pub always_waits: bool,
 }
 
@@ -278,13 +275,7 @@ pub struct Selection {
 }
 
 impl View {
-    /// The cluster's name in release 0.2.0.
-    #[doc(hidden)]
-    #[allow(non_upper_case_globals, reason = "it stands in for a released variant")]
-    pub const Topology: View = View::Cluster;
-
     /// The other picture.
-    #[doc(hidden)]
     #[must_use]
     pub const fn other(self) -> View {
         match self {
@@ -387,28 +378,6 @@ pub struct Comparison {
     pub divergence: Option<Divergence>,
 }
 
-/// The result of a threshold search.
-#[derive(Debug)]
-pub struct ThresholdResult {
-    /// The variant that the searched run starts from.
-    pub variant: usize,
-    /// Whether the search took a run of the lesson, because the run on screen has no pause.
-    pub borrowed: bool,
-    /// The longest length tried, if the fixes prevented all harm. The result is then without them.
-    pub fixed_up_to: Option<Micros>,
-    /// The fault whose length was varied: `the pause of Client A`.
-    pub label: String,
-    /// The threshold for harm. Falls back to the threshold for a rejected write, then for a stale
-    /// write.
-    pub edge: Option<Threshold>,
-    /// The reason why there is no threshold for harm.
-    pub no_harm: Option<NoThreshold>,
-    /// The threshold where a write starts to follow a newer grant, if that differs from `edge`.
-    pub stale: Option<Threshold>,
-    /// The number of runs that the search took.
-    pub runs: u32,
-}
-
 /// What the workbench shows.
 #[derive(Clone, Default, Debug)]
 pub struct Tools {
@@ -419,7 +388,6 @@ pub struct Tools {
     /// The panel that last asked for the focus. The counter distinguishes equal requests.
     pub focus: (u32, Option<Panel>),
     /// The history is the dense diagram.
-    #[doc(hidden)]
     pub every_message: bool,
 }
 

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use lockscope_core::internal::{Presentation, present};
 use lockscope_core::run::link::{Integrity, RULES, VERSION, run_mark};
 use lockscope_core::run::{MOST_EDITS, Run, lengthen, node_ids};
 use lockscope_core::sim::{Micros, ProcId};
@@ -50,7 +49,6 @@ pub struct Destination {
     /// Whether the workbench is open.
     pub workbench: bool,
     /// Whether the workbench shows the dense diagram.
-    #[doc(hidden)]
     pub every_message: bool,
     /// Whether the class view is on.
     pub present: bool,
@@ -86,23 +84,13 @@ impl State {
     ///
     /// # Errors
     /// Explains why the lesson itself cannot run.
-    pub fn open(lesson: Lesson, place: &Destination) -> Result<State, String> {
-        State::open_with_terms(lesson, None, place)
-    }
-
-    /// Like [`State::open`], but the pictures label the data with the lesson's own terms.
-    #[doc(hidden)]
-    pub fn open_with_terms(
-        mut lesson: Lesson,
-        terms: Terms,
-        place: &Destination,
-    ) -> Result<State, String> {
+    pub fn open(mut lesson: Lesson, place: &Destination) -> Result<State, String> {
         let is_sandbox = lesson.id == SANDBOX && !place.own_file;
         let linked = place.variant.as_ref().filter(|_| is_sandbox);
         let refusal = linked.and_then(|name| add_linked_variant(&mut lesson, name).err());
         // The rest of the link describes the refused run.
         let place = if refusal.is_some() { &Destination::default() } else { place };
-        let mut state = State::open_story_with_terms(lesson, terms, place)?;
+        let mut state = State::open_without_workbench(lesson, place)?;
         state.notices.notes.extend(refusal);
         state.logic = Some(&WORKBENCH_LOGIC);
         if let Some(id) = &place.perspective {
@@ -116,24 +104,14 @@ impl State {
     ///
     /// # Errors
     /// Explains why the lesson itself cannot run.
-    pub fn open_without_workbench(lesson: Lesson, place: &Destination) -> Result<State, String> {
-        State::open_story_with_terms(lesson, None, place)
-    }
-
-    /// Like [`State::open_without_workbench`], with the lesson's terms.
-    #[doc(hidden)]
-    pub fn open_story_with_terms(
+    pub fn open_without_workbench(
         mut lesson: Lesson,
-        terms: Terms,
         place: &Destination,
     ) -> Result<State, String> {
         let mut notes = Vec::new();
         let (variant, level) = wanted(&lesson, place, &mut notes);
         let mut edits = edits_of(&lesson, variant, place, &mut notes);
         let written = Rc::new(written(&lesson));
-        if let Some(terms) = &terms {
-            written.iter().flatten().for_each(|run| present(run, terms));
-        }
         let own_seed = lesson.scenario.seed;
         lesson.scenario.seed = place.seed.unwrap_or(own_seed);
         let (show, wrong) = ran(&lesson, variant, &mut edits, &written, &mut notes)?;
@@ -174,7 +152,6 @@ impl State {
             program: ProcId(0),
             own_seed,
             comparison: None,
-            found: None,
         };
         state.open_story(place);
         let is_chosen = place.names_view || place.view == View::Cluster;
@@ -202,10 +179,6 @@ fn playhead(show: &ShownRun, place: &Destination) -> Playhead {
     at_time.filter(|head| place.event.is_none() || head.event == at_event.event).unwrap_or(at_event)
 }
 
-/// A lesson's own terms for its data, if it has any.
-#[doc(hidden)]
-pub type Terms = Option<Rc<dyn Presentation>>;
-
 type LinkText = [Option<Rc<Run>>];
 
 /// The runs that the beats are written for, by variant.
@@ -219,7 +192,7 @@ fn written(lesson: &Lesson) -> Vec<Option<Rc<Run>>> {
     };
     let written = lesson.variants.iter().enumerate().map(|(i, v)| {
         let run = || simulated(lesson, i, &own_edits(lesson, i)).ok().map(Rc::new);
-        is_told(&v.name).then(run).flatten()
+        is_told(&v.name).then(run).flatten().inspect(|run| lesson.story_terms.attach_to(run))
     });
     written.collect()
 }

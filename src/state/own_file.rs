@@ -24,13 +24,12 @@ impl OwnFile {
     /// Parses a reply of [`lesson::read_for_page`]. The reply has a lesson if the file can run.
     pub fn from_reply(reply: &str) -> Option<(OwnFile, Option<Lesson>)> {
         let Reply { name, problems, lesson } = serde_json::from_str(reply).ok()?;
-        let lesson = lesson.as_deref().map(lesson::unpack).transpose().ok()?;
+        let lesson = lesson.as_deref().map(lesson::unpack_without_terms).transpose().ok()?;
         Some((OwnFile { name, problems }, lesson))
     }
 }
 
 /// The packed lesson in a reply of [`lesson::read_for_page`].
-#[doc(hidden)]
 pub fn packed_lesson(reply: &str) -> Option<String> {
     serde_json::from_str::<Reply>(reply).ok()?.lesson
 }

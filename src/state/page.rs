@@ -39,7 +39,6 @@ impl State {
 
     /// Whether this slide or the next shows something whose code loads with the workbench: a sweep,
     /// a debate's table, or the result of a quiz.
-    #[doc(hidden)]
     pub fn is_near_a_tool(&self) -> bool {
         let slides = self.story.script.slides.iter().skip(self.story.slide).take(2);
         self.shown_sweep().is_some()

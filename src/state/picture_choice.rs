@@ -37,7 +37,6 @@ impl Shown {
     }
 }
 
-#[doc(hidden)]
 impl State {
     /// Returns a copy of the state after a press on one of the tabs above the pictures.
     #[must_use]

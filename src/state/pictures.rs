@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
-use lockscope_core::internal::presentation;
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
 use lockscope_diagram::is_crowd;
@@ -14,7 +13,6 @@ use super::model::{Fit, Pace, View};
 use super::script::{Content, variant_index};
 
 /// A run that stands beside the one on screen.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct SecondRun {
     /// The variant on screen, and that of this run.
@@ -62,7 +60,7 @@ impl State {
 
     /// Whether the slide's part has `picture="timing"`.
     pub(super) fn names_timing(&self) -> bool {
-        let named = presentation(&self.show.run).zip(self.last_part());
+        let named = self.show.run.presentation().zip(self.last_part());
         named.is_some_and(|(terms, part)| terms.timing_parts().contains(&part.id))
     }
 
@@ -105,7 +103,6 @@ impl State {
     }
 
     /// The cluster, while it is the picture in front.
-    #[doc(hidden)]
     pub fn cluster(&self) -> Option<Rc<Cluster>> {
         (self.selection.view == View::Cluster).then(|| self.show.cluster())
     }
@@ -113,7 +110,6 @@ impl State {
     /// Whether both pictures stand on a stage that has room for them. A part can ask for only one,
     /// and so can the learner, by bringing the other one to the front. An exercise that is solved on
     /// the diagram's rows shows only the diagram.
-    #[doc(hidden)]
     pub fn shows_both_pictures(&self) -> bool {
         self.selection.view == self.lessons_view()
             && self.named_picture().is_none()
@@ -122,13 +118,11 @@ impl State {
     }
 
     /// A crowd, the dense diagram and a second run each need the whole stage.
-    #[doc(hidden)]
     pub fn can_show_both_pictures(&self) -> bool {
         !is_crowd(&self.show.run) && !self.shows_full_picture() && self.second_run().is_none()
     }
 
     /// The run that a part sets beside its own, from the moment that the story plays towards it.
-    #[doc(hidden)]
     pub fn second_run(&self) -> Option<SecondRun> {
         let slide = match self.story.pace {
             Pace::Travel(target) => self.slide_at(target),
@@ -194,7 +188,6 @@ impl State {
     }
 
     /// What the page asks of the cluster now.
-    #[doc(hidden)]
     pub fn cluster_options(&self) -> Options {
         // Programming problems and quizzes always need all of the cluster's details.
         self.options_for_cluster(self.has_story() && !self.lesson.is_quiz())
@@ -202,7 +195,6 @@ impl State {
 
     /// The options for drawing the cluster. With `hides_details`, lock values and validity sums are
     /// hidden unless they are being explained or `wants_details` is true.
-    #[doc(hidden)]
     pub fn options_for_cluster(&self, hides_details: bool) -> Options {
         let mark = self.part().filter(|_| self.shows_slide()).and_then(|part| part.mark.as_deref());
         let (explains, is_plain) =

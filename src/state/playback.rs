@@ -18,7 +18,6 @@ impl State {
     }
 
     /// Whether the transport's button for this action would do anything.
-    #[doc(hidden)]
     pub fn allows(&self, action: &Action) -> bool {
         match action {
             Action::Playback(PlaybackAction::Play) => self.at_end() || !self.is_stuck(),

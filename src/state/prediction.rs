@@ -62,13 +62,11 @@ impl State {
     }
 
     /// Whether a question asks which change prevents a harm, and not what happens next.
-    #[doc(hidden)]
     pub fn asks_for_change(&self, question: usize) -> bool {
         self.lesson.changed_run(&self.lesson.predictions[question]).is_some()
     }
 
     /// Whether the learner's guess came true, if there is one.
-    #[doc(hidden)]
     pub fn has_guessed_right(&self, question: usize) -> Option<bool> {
         Some(Some(self.guess_for(question)?) == self.right_answer(question))
     }

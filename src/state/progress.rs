@@ -24,7 +24,6 @@ impl Progress {
     }
 
     /// The same for a page that has a stop of its own.
-    #[doc(hidden)]
     pub fn with_stop(state: &State, stop: Option<u32>) -> Progress {
         let (clock, halts) = (Clock::at(state.head), state.halts().into_iter().chain(stop));
         let halt = halts.filter(|halt| Some(*halt) > state.head.event).min();

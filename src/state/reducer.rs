@@ -89,7 +89,6 @@ impl State {
     }
 
     /// The state with another run of this lesson, stopped at this time. *Undo* leads back.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_run(&self, variant: usize, edits: Vec<String>, at: Micros) -> State {
         // The action says only what kind of change this is.

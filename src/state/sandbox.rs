@@ -48,21 +48,18 @@ impl State {
     }
 
     /// The setup on screen, as the editors show it.
-    #[doc(hidden)]
     pub fn program_setup(&self) -> ProgramSetup {
         ProgramSetup::of(&self.lesson.variants[self.variant], &self.lesson)
             .unwrap_or_else(|| ProgramSetup::empty(&self.lesson))
     }
 
     /// The name under which the browser keeps what the learner types over this setup.
-    #[doc(hidden)]
     pub fn draft_key(&self) -> String {
         let setup = RunKey { seed: None, edits: Rc::default(), ..self.run_key() };
         format!("{SANDBOX}.{:x}", setup.id())
     }
 
     /// Whether going from `draft` to `next` drops a typed text that has never run, so that *Undo* cannot bring it back.
-    #[doc(hidden)]
     pub fn loses_typed(&self, draft: &ProgramSetup, next: &ProgramSetup) -> bool {
         let running = self.program_setup().on_system(&draft.system, &self.lesson);
         let is_kept = |text| next.texts().chain(running.texts()).any(|other| other == text);

@@ -9,7 +9,6 @@ use super::{Action, Destination, State};
 impl State {
     /// The empty sandbox with the first example of its system, at the moment of the first read's
     /// reply, so that both pictures have something to show.
-    #[doc(hidden)]
     pub fn with_first_example(&self, place: &Destination) -> Option<State> {
         let empty = self.program_setup();
         let setup = empty.with_example(empty.examples(&self.lesson).first()?, &self.lesson);

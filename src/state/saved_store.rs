@@ -201,7 +201,6 @@ impl SavedStore {
 
     /// Raises the timestamps of the answers that are not saved yet to the time of day.
     /// Each lesson counts its own changes, but the ideas to revise need one order for all guesses.
-    #[doc(hidden)]
     pub fn with_dated_answers(&mut self, id: &str, mut work: SavedWork, now_ms: u64) -> SavedWork {
         let saved = &self.lesson(id).kept.answers;
         for answer in &mut work.answers {

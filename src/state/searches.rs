@@ -4,17 +4,11 @@ use std::rc::Rc;
 
 use super::State;
 use super::action::SearchAction;
-use super::model::{Comparison, ThresholdResult};
+use super::model::Comparison;
 
 impl State {
     pub(super) fn reduce_search(&mut self, action: SearchAction) {
         match action {
-            // Only programs for earlier releases send these three actions. See `released.rs`.
-            SearchAction::Threshold(None) => self.found = None,
-            SearchAction::Threshold(Some(edit)) => {
-                self.find_threshold(&|state| ThresholdResult::of(state, edit))
-            }
-            SearchAction::ShortestPause => self.find_threshold(&ThresholdResult::shortest_pause),
             SearchAction::Compare(against) => {
                 self.player().stop();
                 self.comparison =

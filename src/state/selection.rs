@@ -37,7 +37,6 @@ impl State {
     }
 
     /// The message that the selected event sends or delivers, unless it is already lost.
-    #[doc(hidden)]
     pub fn chosen_message(&self) -> Option<MsgId> {
         self.show
             .message_of(self.selection.chosen?)

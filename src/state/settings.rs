@@ -87,8 +87,8 @@ pub struct PageSettings {
     pub verbosity: Verbosity,
     /// Whether single-character shortcuts are enabled.
     pub letters: bool,
+    /// Has no effect.
     #[deprecated(since = "0.4.0", note = "every part waits for a press")]
-    #[doc(hidden)]
     pub wait: bool,
     /// Whether the learner left the workbench open. The page ignores it: each lesson opens without.
     pub workbench: bool,

@@ -5,18 +5,17 @@ use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use lockscope_cluster::Cluster;
-use lockscope_core::internal::{present, presentation};
 use lockscope_core::judge::{Finding, IntervalKind, Judgement};
 use lockscope_core::run::event::{self, Weight};
 use lockscope_core::run::{self, NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World, sort, sort_by_key};
 use lockscope_core::systems::{Locks, Registry};
-use lockscope_diagram::{
-    self as diagram, Frozen, Layout, Picture, StoryLayout, StoryRows, StoryView,
-};
+use lockscope_diagram as diagram;
+use lockscope_diagram::{Frozen, Layout, Picture, StoryLayout, StoryRows, StoryView};
 use lockscope_lesson::{Lesson, Predict, anchor};
 use lockscope_narrate as narrate;
-use lockscope_player::{self as player, Wait};
+use lockscope_player as player;
+use lockscope_player::Wait;
 
 use super::live_verdict::LiveVerdict;
 use super::moment_cache::Moments;
@@ -62,8 +61,6 @@ pub struct ShownRun {
     pub variant: usize,
     /// The result of the whole run. [`ShownRun::verdict`] adds its explanation.
     pub headline: Rc<narrate::Headline>,
-    /// The kind of that verdict.
-    pub(crate) ending: narrate::Ending,
     /// The event that decides the verdict: the first harm, or else the nearest miss.
     pub decided: u32,
     /// The event from which the verdict is final. Servers may go on long after it.
@@ -98,10 +95,7 @@ impl ShownRun {
         written: &[Option<Rc<Run>>],
     ) -> Result<ShownRun, (usize, String)> {
         let run = Rc::new(simulated(lesson, variant, edits)?);
-        // Label the new run's data with the same terms as the lesson's original runs.
-        if let Some(terms) = written.iter().flatten().find_map(|run| presentation(run)) {
-            present(&run, terms);
-        }
+        lesson.story_terms.attach_to(&run);
         let events = || run.record.events.iter().enumerate().map(|(i, e)| (i as u32, e));
         let heavier = |least: Weight| {
             events().filter(|(_, e)| event::weight(e) >= least).map(|(i, _)| i).collect::<Vec<_>>()
@@ -139,7 +133,6 @@ impl ShownRun {
         let timeline_end = timeline_end(&run, last_told.unwrap_or(0).max(finished));
         let leaves = leaves(&run, written);
         Ok(ShownRun {
-            ending: narrate::Ending::of(&run),
             picture: Rc::default(),
             layout: None,
             stops,
@@ -174,7 +167,6 @@ impl ShownRun {
     }
 
     /// The run, prepared for the cluster on first use.
-    #[doc(hidden)]
     pub fn cluster(&self) -> Rc<Cluster> {
         self.cluster.get_or_init(|| Rc::new(Cluster::of(self.run.clone()))).clone()
     }
@@ -260,13 +252,10 @@ impl ShownRun {
     }
 
     /// Like `verdict`, but without the explanation, whose code loads with the workbench.
-    pub(crate) fn result(
-        &self,
-        head: Playhead,
-    ) -> Option<(narrate::Ending, Rc<narrate::Headline>)> {
+    pub(crate) fn result(&self, head: Playhead) -> Option<Rc<narrate::Headline>> {
         let event = head.event.filter(|e| *e >= self.decided)?;
         if event >= self.finished {
-            return Some((self.ending, self.headline.clone()));
+            return Some(self.headline.clone());
         }
         Some(self.live_verdict.borrow_mut().result(&self.run, EventId(event), head.at))
     }
@@ -278,7 +267,6 @@ impl ShownRun {
     }
 
     /// The message that an event sends, delivers or consumes, if it arrives.
-    #[doc(hidden)]
     pub fn message_of(&self, event: u32) -> Option<lockscope_core::sim::MsgId> {
         let (record, event) = (&self.run.record, EventId(event));
         let ids = (0..record.messages.len() as u32).map(lockscope_core::sim::MsgId);
@@ -344,7 +332,6 @@ fn first(errors: &[run::ScenarioError], edits: &[String]) -> (usize, String) {
 }
 
 /// Runs a variant with these edits.
-#[doc(hidden)]
 pub fn simulated(
     lesson: &Lesson,
     variant: usize,

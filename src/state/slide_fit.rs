@@ -58,7 +58,7 @@ impl<'s> SlideFit<'s> {
             let mut parts = self.script.slides.iter().filter(|slide| {
                 slide.variant == variant && matches!(slide.content, Content::Part(_))
             });
-            narrate::Ending::of(written) == self.show.ending
+            narrate::Ending::of(written) == self.show.headline.ending
                 && cells_at_end(written) == cells_at_end(&self.show.run)
                 && parts.all(|slide| self.event(*slide).is_some())
         };

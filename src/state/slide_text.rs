@@ -71,11 +71,10 @@ impl State {
     }
 
     /// The same, with the tone to show it in.
-    #[doc(hidden)]
     pub fn verdict_line(&self) -> Option<(narrate::Tone, String)> {
-        let (event, (ending, headline)) = (self.head.event?, self.show.result(self.head)?);
+        let (event, headline) = (self.head.event?, self.show.result(self.head)?);
         let is_final = event >= self.show.finished;
-        Some(narrate::verdict_line(&self.show.run, (ending, &headline), EventId(event), is_final))
+        Some(narrate::verdict_line(&self.show.run, &headline, EventId(event), is_final))
     }
 
     /// The time after which the page dispatches [`Read`](super::action::StoryAction::Read).

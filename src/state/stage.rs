@@ -58,7 +58,6 @@ impl State {
 
     /// Returns a copy of the state that records whether the sequence diagram is hidden or is shown
     /// beside the cluster.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_diagram_hidden(&self, is_hidden: bool) -> State {
         let mut next = self.clone();
@@ -68,7 +67,6 @@ impl State {
     }
 
     /// Whether the stage has no sequence diagram beside its cluster.
-    #[doc(hidden)]
     pub fn hides_diagram(&self) -> bool {
         self.show.page.hides_diagram
     }
@@ -141,14 +139,12 @@ impl State {
     }
 
     /// The rows of the story's diagram.
-    #[doc(hidden)]
     pub fn story_rows(&self) -> &Rc<StoryRows> {
         &self.show.story_rows
     }
 
     /// The height below which the diagram stays covered, because the rows there are still to come
     /// at the playhead's time.
-    #[doc(hidden)]
     pub fn covered_from(&self) -> Option<i32> {
         let event = self.head.event.filter(|_| !self.pending_events().is_empty())?;
         self.show.story_rows.limit(self.head.at, EventId(event))
@@ -188,14 +184,12 @@ impl State {
 
     /// The y coordinate above which the diagram is dimmed, because the current beat is about the
     /// rows below it.
-    #[doc(hidden)]
     pub fn recedes_above(&self) -> Option<i32> {
         self.show.story_rows.top_from(EventId(self.written_beat()?.events.start))
     }
 
     /// The end of the time line. In a run whose clients go on for ever, it doubles whenever the
     /// learner passes it, so that the seconds which they have seen stay far enough apart.
-    #[doc(hidden)]
     pub fn timeline_end(&self) -> Micros {
         let run = &self.show.run;
         if !self.is_endless() {
@@ -210,7 +204,6 @@ impl State {
     }
 
     /// Whether the workbench is on screen.
-    #[doc(hidden)]
     pub fn shows_tools(&self) -> bool {
         self.workbench && !self.presenter.present
     }
@@ -277,14 +270,12 @@ impl State {
     }
 
     /// How much of the stage the header and its hint cover at a scroll offset.
-    #[doc(hidden)]
     pub fn covered_by_header(&self, offset: i32) -> i32 {
         let has_hint = offset > 0 && !self.shows_full_picture();
         self.show.picture.header_height + if has_hint { HINT } else { 0 }
     }
 
     /// The hints at rows above the stage and below it, at a scroll offset.
-    #[doc(hidden)]
     pub fn hints_at_hidden_rows(&self, offset: i32) -> [Option<String>; 2] {
         let (rows, edge) = (&self.show.story_rows, offset + self.covered_by_header(offset));
         let count = rows.count_above(edge - HINT / 2);

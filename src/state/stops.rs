@@ -49,7 +49,6 @@ impl State {
     }
 
     /// Records the playhead's position as the last stop, unless the learner is playing or stepping.
-    #[doc(hidden)]
     pub fn mark_stop(&mut self) {
         if let Some(stop) = self.resting_place() {
             self.set_stop(Some(stop));
@@ -58,7 +57,6 @@ impl State {
     }
 
     /// Makes an event the stop on screen. Unlike an action, this does not end the drag of a number.
-    #[doc(hidden)]
     pub fn stop_at(&mut self, event: u32) {
         self.jump(self.show.head(Some(event)));
         let seen = self.playback.seen.max(self.head.at);
@@ -67,7 +65,6 @@ impl State {
     }
 
     /// Whether the learner has stopped time. Otherwise it runs, or waits by itself.
-    #[doc(hidden)]
     pub fn is_stopped_by_learner(&self) -> bool {
         let is_at_stop = self
             .show

@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId, Micros};
+use lockscope_core::systems::Check;
 use lockscope_lesson::{Deed, anchor};
 use lockscope_narrate::{Headline, moment};
 
@@ -81,13 +81,12 @@ impl State {
     pub fn verdict(&self) -> Option<Rc<Headline>> {
         match self.logic {
             Some(logic) => (logic.verdict)(&self.show, self.head),
-            None => Some(self.show.result(self.head)?.1),
+            None => self.show.result(self.head),
         }
     }
 
     /// The lines of the log that the shown verdict rests on, each with its time. An interim verdict
     /// has none if the run ends with another.
-    #[doc(hidden)]
     pub fn verdict_quotations(&self) -> Vec<(String, &str)> {
         let Some(logic) = self.logic.filter(|_| self.knows_outcome()) else { return Vec::new() };
         let is_over = self.head.event >= Some(self.show.finished);
@@ -105,7 +104,7 @@ impl State {
 
     /// Whether the shown verdict already matches the verdict on the whole run.
     pub fn knows_outcome(&self) -> bool {
-        self.show.result(self.head).is_some_and(|(ending, _)| ending == self.show.ending)
+        self.show.result(self.head).is_some_and(|so_far| so_far.ending == self.show.headline.ending)
     }
 
     /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.

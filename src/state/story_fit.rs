@@ -23,7 +23,6 @@ impl State {
     }
 
     /// The start page, a problem and the sandbox have a run, but no story.
-    #[doc(hidden)]
     pub fn has_story(&self) -> bool {
         !self.lesson.beats.is_empty() || self.lesson.is_quiz()
     }
@@ -71,7 +70,6 @@ impl State {
     }
 
     /// Whether the run differs from the slide's in nothing but live numbers.
-    #[doc(hidden)]
     pub fn has_own_numbers(&self) -> bool {
         !self.changed_numbers(self.slide().variant).is_empty()
     }

@@ -19,7 +19,6 @@ use super::{State, own_edits};
 use crate::strings;
 
 /// The id of the page that sets, shows and grades assignments.
-#[doc(hidden)]
 pub const HOMEWORK_PAGE: &str = "homework";
 
 /// The spacing between manually sent tokens, so that each has room in the diagram.
@@ -81,14 +80,13 @@ impl State {
 
     /// Lets a solved task and the story's end lead back to the assignment. Its pages show no
     /// solution, so the run is the learner's own.
-    #[doc(hidden)]
     pub fn begin_homework(&mut self) {
         let next = NextLesson { id: HOMEWORK_PAGE.into(), title: strings::YOUR_ASSIGNMENT.into() };
         Rc::make_mut(&mut self.lesson).next = Some(next);
         self.tasks.shown_solution = false;
     }
 
-    #[doc(hidden)]
+    /// Whether the lesson is open as a part of an assignment.
     pub fn is_homework(&self) -> bool {
         // An author's own lesson may have that id too.
         self.lesson
@@ -103,7 +101,6 @@ impl State {
     }
 
     /// Whether the task's solution adds such an edit to the run that the task begins with.
-    #[doc(hidden)]
     pub fn task_needs(&self, is_such: impl Fn(&Edit) -> bool) -> bool {
         let Some((_, task)) = self.task() else { return false };
         let given = own_edits(&self.lesson, start(&self.lesson, task));
@@ -114,7 +111,6 @@ impl State {
 
     /// Whether the task on screen lets the learner change a setting. One that its goal restricts
     /// is offered only if the solution has to change it.
-    #[doc(hidden)]
     pub fn task_allows_setting(&self, key: &str) -> bool {
         let restricts = |line: &SourceText| {
             let claim = Assertion::parse(&line.text, self.show.run.names());
@@ -169,7 +165,6 @@ impl State {
     /// Whether solving the task takes a fault at a particular call, which the learner adds by
     /// clicking a row of the sequence diagram. If the task opens at the right time for a timed
     /// fault, a click in the cluster is enough.
-    #[doc(hidden)]
     pub fn task_needs_rows(&self) -> bool {
         let is_at_call = |edit: &Edit| {
             ["pause", "delay", "drop"].contains(&edit.fault.word)
@@ -179,14 +174,12 @@ impl State {
     }
 
     /// Whether the shown run is still the task's unmodified starting run.
-    #[doc(hidden)]
     pub fn is_at_start_of_task(&self) -> bool {
         self.task().is_some_and(|(_, task)| self.fits().is_exactly(start(&self.lesson, task)))
     }
 
     /// Why the run does not solve the task: the first unfinished step, or else the first unmet
     /// condition of the goal. `None` if the goal is met.
-    #[doc(hidden)]
     pub fn missing_for_task(&self) -> Option<String> {
         let ((_, task), run) = (self.task()?, &self.show.run);
         let condition = task.done.iter().find_map(|line| lockscope_lesson::unmet(run, line))?;
@@ -196,7 +189,6 @@ impl State {
 
     /// Explains why the shown run reaches the task's goal. Uses the lesson's explanation if there
     /// is one, and otherwise the headline of its harm.
-    #[doc(hidden)]
     pub fn solution_in_words(&self) -> String {
         let written = self.task().and_then(|(_, task)| {
             explanation(&self.lesson, start(&self.lesson, task), &self.show.run)?.shows.clone()
@@ -205,7 +197,7 @@ impl State {
             // A verdict without harm, such as "Near miss", would read as if the attempt had missed.
             // That on the whole run would speak of what the learner has not seen.
             match self.show.verdict(self.show.head_at(self.playback.seen)).as_deref() {
-                Some(Headline { word, rest, tone: Tone::Harm }) => format!("{word} {rest}"),
+                Some(Headline { word, rest, tone: Tone::Harm, .. }) => format!("{word} {rest}"),
                 _ => strings::GOAL_IN_THIS_RUN.into(),
             }
         })
@@ -276,7 +268,6 @@ impl State {
     }
 
     /// Whether the learner's own run has reached the goal.
-    #[doc(hidden)]
     pub fn has_solved(&self) -> bool {
         self.at_goal() && !self.shows_solution()
     }

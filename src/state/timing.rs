@@ -58,7 +58,6 @@ impl TimedFault {
     }
 }
 
-#[doc(hidden)]
 impl State {
     /// The state of the timing diagram.
     pub fn timing(&self) -> TimingView {

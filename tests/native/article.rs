@@ -1,12 +1,12 @@
 //! Tests of the article's sources. `tests/browser/article.test.mjs` tests its page.
 
-use lockscope::ui::state::State;
-use lockscope::ui::state::address::Route;
 use lockscope_core::run::Run;
 use lockscope_lesson::{Assertion, Lesson};
 use lockscope_site::Folder;
 use lockscope_site::article::Articles;
 use lockscope_site::files::{Files, read_folder};
+use lockscope_state::State;
+use lockscope_state::address::Route;
 
 use crate::support::{Draws, lessons, usual_or_full};
 

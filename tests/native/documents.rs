@@ -3,14 +3,18 @@
 
 use std::rc::Rc;
 
-use lockscope::diagram::{Element, Layout, layout};
-use lockscope::documents::{self, PrintedRun, Shell, WIDTH};
-use lockscope::lesson::{self, Lesson, anchor, misconception};
-use lockscope::run::{Link, Run};
-use lockscope::sim::EventId;
-use lockscope::ui::state::State;
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::first_slide::first_slide;
+use lockscope_core::run::{Link, Run};
+use lockscope_core::sim::EventId;
+use lockscope_diagram::{Element, Layout, layout};
+use lockscope_documents as documents;
+use lockscope_documents::{PrintedRun, WIDTH};
+use lockscope_lesson as lesson;
+use lockscope_lesson::{Lesson, anchor, misconception};
+use lockscope_site::pages;
+use lockscope_site::pages::Shell;
+use lockscope_site::pages::first_slide::first_slide;
+use lockscope_state::State;
+use lockscope_state::address::Route;
 
 use crate::support::lessons;
 
@@ -146,7 +150,7 @@ fn the_handout_of_the_small_lesson_reads_as_before() {
 
 #[test]
 fn the_teachers_sheet_of_the_small_lesson_is_the_same_file_as_before() {
-    let page = documents::teacher_page(&small(), &SHELL);
+    let page = pages::teacher_page(&small(), &SHELL);
     expect_test::expect_file!["../snapshots/teacher.html"].assert_eq(&page);
 }
 
@@ -154,9 +158,9 @@ fn the_teachers_sheet_of_the_small_lesson_is_the_same_file_as_before() {
 fn nothing_that_a_lesson_says_becomes_markup() {
     let lesson = small();
     for page in [
-        documents::lesson_page(&lesson, first_slide(&lesson).as_ref(), &SHELL),
-        documents::teacher_page(&lesson, &SHELL),
-        documents::start_page(&documents::Course::default(), &[lesson], &[]),
+        pages::lesson_page(&lesson, first_slide(&lesson).as_ref(), &SHELL),
+        pages::teacher_page(&lesson, &SHELL),
+        pages::start_page(&pages::Course::default(), &[lesson], &[]),
     ] {
         for foreign in
             ["<script", "<b>", "<i>", "<u>", "<now>", "<it>", "<x>", "<here>", "<!>", "<?>"]
@@ -168,7 +172,7 @@ fn nothing_that_a_lesson_says_becomes_markup() {
 }
 
 fn with_page(lesson: Lesson) -> (Lesson, String) {
-    let page = documents::lesson_page(&lesson, None, &SHELL);
+    let page = pages::lesson_page(&lesson, None, &SHELL);
     (lesson, page)
 }
 
@@ -214,7 +218,7 @@ fn the_page_of_questions_tells_no_answer() {
         let (predictions, _) = between.split_once("</section>").expect("they end");
         let (_, recall) = between.split_once("<h2>From memory</h2>").expect("recall follows");
         let questions = [predictions, recall].concat();
-        let written = |text: &str| lockscope::diagram::escape(text);
+        let written = |text: &str| lockscope_diagram::escape(text);
         assert!(!questions.contains("The run:"), "{}", lesson.id);
         for question in &lesson.predictions {
             assert!(questions.contains(&written(&question.question)), "{}", question.id);
@@ -242,7 +246,7 @@ fn a_handout_asks_before_it_tells_and_orders_answers_as_the_page_does() {
         expected.push("Draw it yourself");
         let (story, deeper) = lesson.beats.split_at(lesson.story().len());
         expected.extend(story.iter().map(|beat| &*beat.title));
-        expected.extend(lesson.remember.first().map(|_| "Remember"));
+        expected.extend(lesson.remember.lines.first().map(|_| "Remember"));
         expected.extend(deeper.iter().map(|beat| &*beat.title));
         expected.extend(lesson.ask.as_deref());
         expected.extend(["Answers", &lesson.say]);
@@ -279,7 +283,7 @@ fn a_long_log_is_cut_to_a_few_pages_and_says_so() {
 fn every_link_into_the_page_opens_the_edition_of_its_document() {
     let earlier: Vec<_> = crate::support::earlier().into_iter().map(with_page).collect();
     for (lesson, page) in pages().iter().chain(&earlier) {
-        let both = page.clone() + &documents::teacher_page(lesson, &SHELL);
+        let both = page.clone() + &pages::teacher_page(lesson, &SHELL);
         let links = routes(&both, lesson).filter_map(|route| Link::read(&route));
         let opened: Vec<_> = links.map(|link| (link.edition(), link.unread)).collect();
         assert!(opened.len() > lesson.beats.len());
@@ -289,7 +293,7 @@ fn every_link_into_the_page_opens_the_edition_of_its_document() {
 
 #[test]
 fn the_teachers_links_open_the_parts_and_questions_that_they_name() {
-    let page = documents::teacher_page(&small(), &SHELL);
+    let page = pages::teacher_page(&small(), &SHELL);
     let links: Vec<_> = routes(&page, &small()).filter(|to| to.contains("part=")).collect();
     assert_eq!(links.len(), 4, "a cue, a question and two parts");
     for link in links {
@@ -317,11 +321,11 @@ fn a_run_of_the_learners_own_is_told_by_what_decides_it() {
 #[test]
 fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
     for lesson in lessons() {
-        let page = documents::teacher_page(&lesson, &SHELL);
+        let page = pages::teacher_page(&lesson, &SHELL);
         let answers = lesson.predictions.iter().flat_map(|p| &p.answers);
         for name in answers.filter_map(|a| a.misconception.as_deref()) {
             let thought = misconception(name).unwrap_or(name);
-            assert!(page.contains(&lockscope::diagram::escape(thought)), "{} {name}", lesson.id);
+            assert!(page.contains(&lockscope_diagram::escape(thought)), "{} {name}", lesson.id);
         }
         for beat in &lesson.beats {
             let run = Run::of(lesson.compile(&beat.variant, &[]).expect("it compiles"));
@@ -344,7 +348,7 @@ fn a_teacher_finds_every_moment_and_what_makes_each_other_answer_tempting() {
             assert!(page.contains(&address), "{} {address}", lesson.id);
         }
         for cue in &lesson.teach.script {
-            assert!(page.contains(&lockscope::diagram::escape(&cue.say)));
+            assert!(page.contains(&lockscope_diagram::escape(&cue.say)));
         }
     }
 }
@@ -356,7 +360,7 @@ fn a_shortened_log_keeps_its_harm() {
         crate::support::counters("lease", program, "500ms").set("lease.ttl", "5s").until("250s");
     let run = case.edits("pause client-a before write#70 for 12s").run();
     let harm = run.judgement.findings.iter().find(|f| f.is_harm()).expect("a stale write").event();
-    let table = documents::html(&lockscope_documents::film_strip::log(&run));
+    let table = pages::html(&lockscope_documents::film_strip::log(&run));
     assert!(table.contains("This list has 120 of"));
-    assert!(table.contains(&lockscope::narrate::moment(run.record.event(harm).at)));
+    assert!(table.contains(&lockscope_narrate::moment(run.record.event(harm).at)));
 }

@@ -10,16 +10,17 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
-use lockscope::json::Json;
-use lockscope::lesson::{self, Assertion, Lesson};
-use lockscope::run::{FAULTS, Run, ScenarioError, compile, lengthen, parse_edit, shorten};
-use lockscope::sim::Micros;
-use lockscope::systems::Registry;
-use lockscope::ui::state::action::{EditAction, PlaybackAction, WorkAction};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::saved_store::SavedStore;
-use lockscope::ui::state::saved_work::SavedWork;
-use lockscope::ui::state::{Action, State, saved_format};
+use lockscope_core::run::{FAULTS, Run, ScenarioError, compile, lengthen, parse_edit, shorten};
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::Registry;
+use lockscope_lesson as lesson;
+use lockscope_lesson::{Assertion, Lesson};
+use lockscope_narrate::Json;
+use lockscope_state::action::{EditAction, PlaybackAction, WorkAction};
+use lockscope_state::address::Route;
+use lockscope_state::saved_store::SavedStore;
+use lockscope_state::saved_work::SavedWork;
+use lockscope_state::{Action, State, saved_format};
 
 use crate::support::storage::Browser;
 use crate::support::{Draws, RELEASED, busy, lines, race, random_edit, replay_hint};
@@ -411,7 +412,7 @@ fn structured_programs_run_and_are_told_or_are_refused() {
         let mut case = crate::systems::redis_commands::tellers(&program).until("4s");
         case.scenario.steps.insert("add".into(), serde_json::from_value(step.clone()).unwrap());
         match compile(&case.scenario, &[], &Registry::standard()) {
-            Ok(compiled) => assert!(!lockscope::narrate::log(&Run::of(compiled)).is_empty()),
+            Ok(compiled) => assert!(!lockscope_narrate::log(&Run::of(compiled)).is_empty()),
             Err(errors) => are_located(&errors, |path| {
                 lines(&program).get(path.last()?.parse::<usize>().ok()?).cloned()
             }),

@@ -104,7 +104,6 @@ mod problem {
 mod search {
     mod crash_points;
     mod exhaustive;
-    mod threshold;
 }
 mod narrate {
     mod causes;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use lockscope::lesson::{Lesson, anchor, unpack};
 use lockscope_cluster::{Cluster, Moment, Options};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_diagram::timing::{Outcome, OutcomeKind};
+use lockscope_lesson::{Lesson, anchor, unpack};
 use lockscope_narrate as narrate;
 use lockscope_site::Folder;
 use lockscope_site::pages::html;

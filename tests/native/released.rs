@@ -8,20 +8,19 @@ use std::process::{Command, Output, Stdio};
 use std::sync::LazyLock;
 use std::{env, fs, thread};
 
-use lockscope::lesson::{self, Lesson};
-use lockscope::run::link::{RULES, run_mark};
-use lockscope::run::{Run, compile, lengthen, parse_edit, shorten};
-use lockscope::search::Mix;
-use lockscope::sim::ProcId;
-use lockscope::systems::{Client, Gateway, Registry, Resource, Settings, Vocabulary};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::saved_store::{OLD_KEY, SavedStore};
-use lockscope::ui::state::saved_work::SavedWork;
-use lockscope::ui::state::settings::PageSettings;
-use lockscope::ui::state::{State, saved_format};
-use lockscope::ui::strings;
+use lockscope_core::run::link::{RULES, run_mark};
+use lockscope_core::run::{Run, compile, lengthen, parse_edit, shorten};
+use lockscope_core::search::Mix;
+use lockscope_core::systems::{Registry, Settings};
+use lockscope_lesson as lesson;
+use lockscope_lesson::Lesson;
 use lockscope_problem::ProblemFile;
+use lockscope_state::address::Route;
 use lockscope_state::problem::ProblemLink;
+use lockscope_state::saved_store::{OLD_KEY, SavedStore};
+use lockscope_state::saved_work::SavedWork;
+use lockscope_state::settings::PageSettings;
+use lockscope_state::{State, saved_format, strings};
 use serde_json::Value;
 
 use crate::support::storage::Browser;
@@ -348,37 +347,6 @@ fn every_call_ends_as_it_did_and_its_json_has_all_that_it_had() {
     let was = text("json.txt");
     let gone: Vec<&str> = was.lines().filter(|key| !found.contains(*key)).collect();
     assert_eq!(gone, Vec::<&str>::new(), "users read these");
-}
-
-/// `src/lib.rs` names these paths of 0.2.0 one by one, because their items lie in other packages.
-#[expect(unused_imports, deprecated, reason = "the compiler checks that each path exists")]
-mod library_paths {
-    use lockscope::documents::{
-        BUILD_TAGS, Course, Frame, Opening, PrintedRun, RaceSheet, Recording, RunLinks, Shell,
-        Tool, WIDTH, debate, evidence_of, evidence_page, figures, handout, heading, html,
-        lesson_page, navigation, patterns, race_legend, recording_page, reported, scoreboard,
-        shell_lines, start_page, story, story_handout, sweep_table, teacher, teacher_page, tools,
-        whereabouts, withstood,
-    };
-    use lockscope::json::Json;
-    use lockscope::sim::reference;
-    use lockscope::site::{
-        ChunkFiles, Folder, IMPORTED, Listing, Program, Site, bundle, files, http, preview_file,
-        stays_online,
-    };
-    use lockscope::ui::state::{State, first_slide};
-    use lockscope::ui::strings;
-    use lockscope::{cli, conformance, input, parallel, sandbox, sweep};
-}
-
-#[test]
-fn the_actors_take_empty_settings() {
-    let settings = Settings::default();
-    _ = (Gateway::new(&settings, Vec::new()), Resource::new(&settings, Vec::new(), []));
-    for system in Registry::standard().iter() {
-        let library = system.client(&settings, &[ProcId(1)]);
-        _ = Client::new("client-a", &settings, library, &Vocabulary::default());
-    }
 }
 
 #[test]

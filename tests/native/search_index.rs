@@ -1,9 +1,9 @@
 //! Tests of a site's search index, and of the groups of its cases.
 
-use lockscope::documents::{Course, start_page};
-use lockscope::lesson::{CaseReport, Lesson};
-use lockscope::site::files::Files;
-use lockscope::site::{Folder, Site};
+use lockscope_lesson::{CaseReport, Lesson};
+use lockscope_site::files::Files;
+use lockscope_site::pages::{Course, start_page};
+use lockscope_site::{Folder, Site};
 use serde_json::{Value, json};
 
 use crate::support::{cases, released, released_text};
@@ -18,7 +18,9 @@ software = { "x/known" = { name = "Known <1>", system = "Leases" } }
 
 fn case(id: &str, thread: &str) -> Lesson {
     let report = Some(CaseReport { thread: thread.into(), symptom: "It hangs.".into() });
-    Lesson { id: id.into(), title: format!("Title {id}"), report, ..released("01-break-it") }
+    let mut case = released("01-break-it");
+    (case.id, case.title, case.report) = (id.into(), format!("Title {id}"), report);
+    case
 }
 
 fn cases_view(course: &str, cases: &[Lesson]) -> String {

@@ -1,7 +1,7 @@
 //! Tests of the start page's HTML and of the course file that arranges it.
 
-use lockscope::documents::{Course, start_page};
-use lockscope::lesson::Lesson;
+use lockscope_lesson::Lesson;
+use lockscope_site::pages::{Course, start_page};
 
 use crate::support::{cases, lessons, released};
 
@@ -21,7 +21,9 @@ groups = [
 "#;
 
 fn lesson(id: &str, minutes: u32) -> Lesson {
-    Lesson { id: id.into(), title: format!("Title {id}"), minutes, ..released("01-break-it") }
+    let mut lesson = released("01-break-it");
+    (lesson.id, lesson.title, lesson.minutes) = (id.into(), format!("Title {id}"), minutes);
+    lesson
 }
 
 fn page(course: &str, lessons: &[Lesson]) -> String {
@@ -139,7 +141,8 @@ fn a_site_with_other_lessons_lists_them_without_paths() {
 
 #[test]
 fn an_outdated_edition_is_not_listed() {
-    let outdated = Lesson { newest_edition: Some(2), ..lesson("a", 9) };
+    let mut outdated = lesson("a", 9);
+    outdated.newest_edition = Some(2);
     assert_eq!(page(PATH, &[outdated, lesson("a", 1)]), page(PATH, &[lesson("a", 1)]));
 }
 

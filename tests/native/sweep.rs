@@ -1,15 +1,15 @@
 //! Sweeps: their runs are ordinary runs, and their statistics agree with closed formulas.
 
-use lockscope::diagram::{Element, chart};
-use lockscope::lesson::{Lesson, parse};
-use lockscope::narrate::sweep::{against_limits, fill_in, quantity};
-use lockscope::run::{Run, compile};
-use lockscope::sweep::{Axis, FIGURES, Figure, Line, ONE, Plan, Results, Unit};
-use lockscope::systems::Registry;
-use lockscope::ui::state::action::EditAction;
-use lockscope::ui::state::model::Number;
-use lockscope::ui::state::sweep::{SweepForm, Varied};
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_core::run::{Run, compile};
+use lockscope_core::systems::Registry;
+use lockscope_diagram::{Element, chart};
+use lockscope_lesson::{Lesson, parse};
+use lockscope_narrate::sweep::{against_limits, fill_in, quantity};
+use lockscope_state::action::EditAction;
+use lockscope_state::model::Number;
+use lockscope_state::sweep::{SweepForm, Varied};
+use lockscope_state::{Action, Destination, State};
+use lockscope_sweep::{Axis, FIGURES, Figure, Line, ONE, Plan, Results, Unit};
 
 use crate::support::{Case, Draws, lessons, random_case, seeds};
 
@@ -232,7 +232,7 @@ fn every_choice_of_the_workbench_gives_a_sweep_that_can_run() {
         }
     }
     let state = State::open(lesson("choose-a-ttl"), &Destination::default()).expect("it opens");
-    let length = Number { edit: 0, span: lockscope::run::EditNumber::Length };
+    let length = Number { edit: 0, span: lockscope_core::run::EditNumber::Length };
     let form = SweepForm { values: "1s..9s".into(), ..state.sweep_form(Varied::Fault(length)) };
     let sweep = state.own_sweep(&form).expect("the form is right");
     assert_eq!(sweep.vary.text, "pause client-a before write#1 for 1s..9s");

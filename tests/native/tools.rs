@@ -1,8 +1,8 @@
 //! Tests of the advisor's and the interview room's files.
 
-use lockscope::documents::Shell;
-use lockscope::documents::tools::{Advisor, Interview, advisor_page};
 use lockscope_site::Folder;
+use lockscope_site::pages::Shell;
+use lockscope_site::pages::tools::{Advisor, Interview, advisor_page};
 
 use crate::support::{designs, lessons};
 

@@ -13,7 +13,7 @@ pub const SHARED_FEATURES: [&str; 2] = ["--workspace", "--exclude=xtask-release"
 /// What a `cargo build` has compiled.
 pub struct Build {
     /// Cargo's JSON messages, one to a line.
-    pub messages: String,
+    messages: String,
 }
 
 impl Build {

@@ -58,9 +58,7 @@ fn chosen(arguments: &[String]) -> Result<Vec<&'static Stage>, Failure> {
         ["--rest"] => Ok(REST.iter().collect()),
         ["--all"] => Ok(all.collect()),
         ["--only", list] => {
-            // Released versions ran `unit` and `doctests` as stages of their own.
-            let renamed = |name| if matches!(name, "unit" | "doctests") { "native" } else { name };
-            let names = Vec::from_iter(list.split(',').map(renamed));
+            let names = Vec::from_iter(list.split(','));
             match names.iter().find(|name| all.clone().all(|stage| stage.name != **name)) {
                 Some(name) => Err(Failure::Usage(format!("there is no stage \"{name}\"."))),
                 None => Ok(all.filter(|stage| names.contains(&stage.name)).collect()),

@@ -2,11 +2,10 @@
 
 use std::ops::ControlFlow;
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::Verdict;
 use lockscope_core::run::{self, Run, ScenarioError};
 use lockscope_core::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoal};
-use lockscope_core::systems::Registry;
+use lockscope_core::systems::{Check, Registry};
 use lockscope_lesson::Lesson;
 use lockscope_narrate as narrate;
 use lockscope_narrate::Json;

@@ -1,6 +1,6 @@
 //! Draws what only some systems have, mostly by way of the file for each shape.
 
-use lockscope_core::internal::LibraryTimer;
+use lockscope_core::sim::LibraryTimer;
 use lockscope_diagram::{Element, tag};
 
 use super::html::{nothing, words};

@@ -1,8 +1,8 @@
 //! A lock's queue: its entries stand in their order, and an arc leads to the one that each watches.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::LockId;
 use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::Mechanism;
 use lockscope_diagram::{Element, tag};
 
 use super::bands::middle;

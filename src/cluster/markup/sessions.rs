@@ -3,8 +3,7 @@
 //! It is a grid: a row for each lock, one for the sessions, and one for a pool. A line ties a lock to
 //! its session, and an arrow leads to it from each session that waits, or from a client that watches.
 
-use lockscope_core::internal::{LockWait, Session, SessionLock};
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{LockWait, ProcId, Session, SessionLock};
 use lockscope_diagram::{Element, tag, text_tag};
 
 use super::bands::{line, middle};

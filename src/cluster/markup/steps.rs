@@ -1,7 +1,7 @@
 //! The steps of the clients, with each one's badge on the step that it is in.
 
-use lockscope_core::internal::Step;
 use lockscope_core::run::Run;
+use lockscope_core::systems::Step;
 use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
 use lockscope_narrate::isolated;
 

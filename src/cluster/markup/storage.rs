@@ -1,7 +1,6 @@
 //! Values and the last writes.
 
-use lockscope_core::internal::RowNote;
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{ProcId, RowNote};
 use lockscope_diagram::{Element, Role, tag};
 use lockscope_narrate as narrate;
 

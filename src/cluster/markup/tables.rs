@@ -1,6 +1,6 @@
 //! A database's tables: the newest rows, with their former values, their locks and their waiters.
 
-use lockscope_core::internal::RowNote;
+use lockscope_core::sim::RowNote;
 use lockscope_core::systems::TableRow;
 use lockscope_diagram::{Element, tag};
 use lockscope_narrate::{StoryTerms, ValueFormat, column_label, column_value};

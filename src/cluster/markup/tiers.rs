@@ -1,8 +1,8 @@
 //! The whole picture: its tiers, its bands, and its one Tab stop.
 
-use lockscope_core::internal::Check;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
+use lockscope_core::systems::Check;
 use lockscope_diagram::{Element, tag};
 
 use super::html::{nothing, when, words};

@@ -1,11 +1,11 @@
 //! Remarks on getting and losing a lock.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Finding, Grant, Testimony};
 use lockscope_core::sim::{EventId, Micros, ProcId, What};
-use lockscope_core::systems::Fact;
+use lockscope_core::systems::{Fact, Mechanism};
+use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Belief, Progress, is_regained, is_suspension};
-use lockscope_narrate::{self as narrate, Loss, LossKind, Tone};
+use lockscope_narrate::{Loss, LossKind, Tone};
 
 use super::teller::Teller;
 

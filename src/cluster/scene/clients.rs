@@ -1,11 +1,9 @@
 //! A client's card: what it thinks, its token, and the votes that it has counted.
 
-use lockscope_core::internal::Activity;
 use lockscope_core::judge::{Ask, CellId, Grant, Testimony, TruthEnd};
-use lockscope_core::run::NodeKind;
-use lockscope_core::run::event;
+use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World};
-use lockscope_core::systems::{Fact, Locks};
+use lockscope_core::systems::{Activity, Fact, Locks};
 use lockscope_diagram::server_command;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Attempt, Belief, Progress, WriteFate};

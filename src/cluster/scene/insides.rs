@@ -1,9 +1,8 @@
 //! Reads what only some systems have: queues, tables, sessions, a replica's wire and a library's timers.
 
-use lockscope_core::internal::{Mechanism, NO_ROW_KIND, insides};
 use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{Micros, ProcId, What};
-use lockscope_core::systems::Fact;
+use lockscope_core::systems::{Fact, Mechanism, NO_ROW_KIND};
 use lockscope_narrate::account::Belief;
 use lockscope_narrate::{CONFLICT, named_rule, reported_value};
 
@@ -60,7 +59,7 @@ impl Reading<'_> {
             }
         }
         let Some(node) = informed else { return };
-        server.insides = insides(self.world, node);
+        server.insides = self.world.insides(node);
         server.replication = server.insides.primary.map(|primary| self.replication(primary, node));
         if let Some(system) = self.tiers.system.filter(|_| !server.tables.is_empty()) {
             let events = &self.run.record.events;
@@ -110,7 +109,7 @@ impl Reading<'_> {
 
     fn read_library(&self, client: &mut Client) {
         if client.belief != Belief::Done && !client.condition.is_down {
-            client.timers = insides(self.world, client.node).timers;
+            client.timers = self.world.insides(client.node).timers;
             client.result = self.last_result(client.node);
         }
     }

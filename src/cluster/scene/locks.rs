@@ -1,9 +1,8 @@
 //! A lock server's keys, queues and partitions.
 
-use lockscope_core::internal::Timer;
 use lockscope_core::judge::{Ask, LockId, Seat, Testimony, TruthEnd};
 use lockscope_core::run::{NodeKind, event};
-use lockscope_core::sim::{Event, EventId, Micros, ProcId, What};
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, Timer, What};
 use lockscope_core::systems::Fact;
 
 use super::model::{DOWN, Entry, Key, News, Server};

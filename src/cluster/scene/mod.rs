@@ -19,7 +19,7 @@ mod saga;
 mod servers;
 mod storage;
 
-pub use lockscope_core::internal::Timer;
+pub use lockscope_core::sim::Timer;
 pub use lockscope_narrate::account::Belief;
 pub use model::{
     Client, Condition, DOWN, Entry, Flight, Key, Member, News, Partition, Replication, RuleState,

@@ -2,9 +2,8 @@
 
 use std::rc::Rc;
 
-use lockscope_core::internal::{Insides, LibraryTimer, Timer};
 use lockscope_core::judge::{CellId, LockId, Token};
-use lockscope_core::sim::{Clock, Halt, Micros, MsgId, ProcId};
+use lockscope_core::sim::{Clock, Halt, Insides, LibraryTimer, Micros, MsgId, ProcId, Timer};
 use lockscope_core::systems::TableRow;
 use lockscope_diagram::Role;
 use lockscope_narrate::account::{Attempt, Belief};

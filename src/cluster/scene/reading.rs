@@ -1,6 +1,5 @@
 //! What every part of a scene is read from. The file of each part adds its own methods.
 
-use lockscope_core::internal::insides;
 use lockscope_core::judge::{LockId, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{CrashKind, Event, EventId, Micros, ProcId, World};
@@ -171,8 +170,7 @@ impl<'r> Reading<'r> {
             let is_drawn = |wire| self.tiers.wires.contains(&wire) && self.is_cut(wire);
             let is_across = cut_off.contains(&node) != cut_off.contains(&other);
             let copies = |replica, primary| {
-                insides(self.world, replica).primary == Some(primary)
-                    && !self.world.is_down(replica)
+                self.world.insides(replica).primary == Some(primary) && !self.world.is_down(replica)
             };
             is_across
                 || copies(node, other)

@@ -1,8 +1,8 @@
 //! The versions and keys that ride on a message, as a token does.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{CellId, Testimony};
 use lockscope_core::sim::{EventId, MsgId, ProcId};
+use lockscope_core::systems::Check;
 
 use super::reading::Reading;
 

@@ -1,10 +1,9 @@
 //! A server's box: its name, its faults, and what has just happened to it.
 
-use lockscope_core::internal::Timer;
 use lockscope_core::judge::{Ask, Reason, ServerRole, Testimony, TruthEnd};
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, event};
-use lockscope_core::sim::{EventId, Micros, ProcId, What};
+use lockscope_core::sim::{EventId, Micros, ProcId, Timer, What};
 use lockscope_core::systems::{Fact, Piece};
 use lockscope_narrate::{CONFLICT, removed};
 

@@ -1,10 +1,9 @@
 //! The data of a server: its values and tables, what it checks, and its last writes.
 
-use lockscope_core::internal::{Check, Tokens};
 use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Testimony, Unmet};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_core::systems::Fact;
+use lockscope_core::systems::{Check, Fact, Tokens};
 use lockscope_diagram::Role;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::Severity;

@@ -557,7 +557,6 @@ pub struct Setup {
     /// The condition on the data at the end, with the same variables.
     pub final_condition: Option<Expr>,
     /// What the two conditions take from tables.
-    #[doc(hidden)]
     pub measures: Vec<Measure>,
     /// Whether any program names a job, writes rows or uses a queue.
     pub jobs: bool,
@@ -611,7 +610,6 @@ pub(crate) struct Feed {
 
 /// The judge's rules for rows or for messages. A system names them, so that only its own lessons
 /// download them.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Hearing {
     report: fn(&mut Judge, Heard, &Report),

@@ -28,7 +28,6 @@ mod verdict;
 mod work;
 
 pub use corruption::{Effect, Harm, History};
-#[doc(hidden)]
 pub use data::Measure;
 pub(crate) use ids::Access;
 pub use ids::{CellId, Cells, Grant, LockId, RowId, Section, Targets, Token};
@@ -37,8 +36,8 @@ pub use judge::{Hearing, Judge, Setup, judge};
 pub(crate) use own_event::RowDetail;
 pub use own_event::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent};
 pub(crate) use report::{Attempt, Report, RowChange, RowQuery, RowWrite};
-#[doc(hidden)]
 pub use report::{SealedReport, WaitFor};
+pub use row_history::{CommittedChange, committed_changes};
 pub use spans::{Span, total, union, without};
 pub use terms::{
     Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,

@@ -76,14 +76,11 @@ pub struct OwnEvent {
     /// A text from the scenario, such as a table's name or a program line.
     pub text: Option<Rc<str>>,
     /// A row's values, each with the name of its column.
-    #[doc(hidden)]
     pub detail: Option<RowDetail>,
     /// What the event means to the judge.
-    #[doc(hidden)]
     pub report: Option<SealedReport>,
 }
 
-#[doc(hidden)]
 impl OwnEvent {
     /// The section whose row or message this event writes.
     pub fn writer(&self) -> Option<Section> {

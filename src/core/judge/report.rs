@@ -59,7 +59,6 @@ pub(crate) struct RowChange {
 }
 
 /// What a client's statement waits for.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WaitFor {
     /// A row that another transaction uses.

@@ -211,7 +211,6 @@ pub struct Operation {
     /// Whether this is a claim, which raises the resource's token mark and touches no cell.
     pub claims: bool,
     /// Whether the resource must check the token, whatever its settings say.
-    #[doc(hidden)]
     pub fenced: bool,
 }
 
@@ -225,7 +224,6 @@ pub struct Write {
     /// Another write of this section is still to come in the program.
     pub more: bool,
     /// The tables and queues that the section still has to write.
-    #[doc(hidden)]
     pub then: Targets,
     /// The cells that its value and its condition were computed from.
     pub from: Cells,

@@ -9,6 +9,7 @@ use crate::sim::{EventId, Micros, ProcId};
 
 /// The counts of a run. A figure is `None` if it does not apply. Durations are in microseconds.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[non_exhaustive]
 pub struct Verdict {
     /// Grants made, not counting renewals.
     pub grants: u64,
@@ -68,6 +69,7 @@ pub struct Verdict {
 
 /// The costs of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[non_exhaustive]
 pub struct Metrics {
     /// Acquire requests sent, retries included.
     pub attempts: u64,
@@ -192,6 +194,7 @@ pub struct Repeat {
 /// One thing that the judge found, with the event that shows it.
 #[derive(Clone, PartialEq, Debug)]
 #[allow(missing_docs, reason = "each variant says what its fields are")]
+#[non_exhaustive]
 pub enum Finding {
     /// A write came late and was accepted.
     StaleAccepted { event: EventId },
@@ -268,6 +271,7 @@ impl Finding {
 
 /// The judge's complete result for a run.
 #[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
 pub struct Judgement {
     /// The counts.
     pub verdict: Verdict,

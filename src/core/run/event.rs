@@ -296,13 +296,11 @@ pub fn first_redelivery(events: &[Event<Testimony>]) -> Option<EventId> {
 }
 
 /// Whether an event is a line `locked` for a lock in a table. No server has made that grant.
-#[doc(hidden)]
 pub fn is_declared(event: &Event<Testimony>) -> bool {
     matches!(event.note(), Some(Testimony::Grant { client, term: None, .. }) if *client == event.node)
 }
 
 /// Whether event `id` ends a grant because a request overwrote the lock's key with a new value.
-#[doc(hidden)]
 pub fn is_overwrite(record: &Record<Locks>, id: EventId) -> bool {
     let Some(free) = record.events.get(id.0 as usize) else { return false };
     // The note of a neighbouring event, if it happened on the same node at the same time.

@@ -16,7 +16,7 @@ pub mod link;
 mod names;
 pub mod perspective;
 #[expect(clippy::module_inception, reason = "a reader looks for `Run` in run.rs")]
-pub(crate) mod run;
+mod run;
 mod scenario;
 pub mod why;
 
@@ -35,5 +35,5 @@ pub use fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot, Synt
 pub use fault_table::{FAULTS, fault_offers};
 pub use link::Link;
 pub use names::{Names, Node, NodeKind};
-pub use run::{Firsts, KEYFRAME_EVERY, Run};
+pub use run::{Firsts, KEYFRAME_EVERY, Presentation, Run};
 pub use scenario::{ClientSpec, ResourceSpec, Scenario, StepSpec, TaskSpec};

@@ -31,6 +31,7 @@ impl NodeKind {
 
 /// A node's id, label and kind.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Node {
     /// The id used in edits: `client-a`.
     pub id: String,
@@ -42,6 +43,7 @@ pub struct Node {
 
 /// Everything that has a name in a run, by index.
 #[derive(Clone, Default, Debug)]
+#[non_exhaustive]
 pub struct Names {
     /// Nodes by lane: clients, lock service, gateway, resources last.
     pub nodes: Vec<Node>,
@@ -62,15 +64,12 @@ pub struct Names {
     /// The lines of each task of each node.
     pub programs: Vec<Vec<Vec<String>>>,
     /// The verbs of each task of each node, also those of its given steps.
-    #[doc(hidden)]
     pub verbs: Vec<Vec<Vec<&'static str>>>,
     /// Locals of each node. A hidden local has an empty name.
     pub locals: Vec<Vec<String>>,
     /// Whether any program has `fence`.
-    #[doc(hidden)]
     pub fences: bool,
     /// See [`Names::single_try`].
-    #[doc(hidden)]
     pub single_tries: Vec<Option<&'static str>>,
     /// The system's words.
     pub wording: Wording,
@@ -109,7 +108,6 @@ impl Names {
     }
 
     /// The verb with which a client asks for a lock only once, so that its program does the retries.
-    #[doc(hidden)]
     pub fn single_try(&self, client: ProcId) -> Option<&'static str> {
         *self.single_tries.get(usize::from(client.0))?
     }

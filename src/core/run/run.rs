@@ -6,6 +6,7 @@
 
 use std::cell::OnceCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use super::compile::Compiled;
 use super::event;
@@ -59,12 +60,12 @@ pub struct Run {
     /// Cached first events of each node, in lane order. The page needs them for every node at every
     /// step. The cache avoids rescanning tens of thousands of events.
     pub firsts: Vec<Firsts>,
-    pub(crate) overflow: Option<Overflow>,
-    pub(crate) commits: Commits,
+    overflow: Option<Overflow>,
+    commits: Commits,
     keyframes: Vec<World<Locks>>,
     turns: OnceCell<Vec<Turn>>,
     opaque_ids: OnceCell<Table<String, OpaqueId>>,
-    pub(crate) presentation: OnceCell<Rc<dyn Presentation>>,
+    presentation: OnceCell<Arc<dyn Presentation>>,
     interval_index: IntervalIndex,
     tokens: Table<Grant, Token>,
     maybe_locks: Vec<u16>,
@@ -127,6 +128,27 @@ impl Run {
         }
     }
 
+    /// When each request to a consensus group took effect.
+    pub fn commits(&self) -> &Commits {
+        &self.commits
+    }
+
+    /// What has ended the run, if it stores or scans too much.
+    pub fn overflow(&self) -> Option<Overflow> {
+        self.overflow
+    }
+
+    /// The labels and value formats that the run's lesson defines, if any.
+    pub fn presentation(&self) -> Option<&dyn Presentation> {
+        self.presentation.get().map(Arc::as_ref)
+    }
+
+    /// Attaches a lesson's labels and value formats. Call it before drawing or narrating the run.
+    /// Later calls have no effect.
+    pub fn present(&self, terms: &Arc<dyn Presentation>) {
+        self.presentation.get_or_init(|| terms.clone());
+    }
+
     /// The world after the step that contains this event.
     ///
     /// A step is everything that one arrival, timer or edit causes in one instant.
@@ -154,38 +176,35 @@ impl Run {
         world
     }
 
-    pub(crate) fn turns(&self) -> &[Turn] {
+    /// Each call, `work`, `sleep` and `stop` that the clients executed, in order. The first call of
+    /// this function replays the run.
+    pub fn turns(&self) -> &[Turn] {
         self.turns.get_or_init(|| self.compiled.world().replay_turns())
     }
 
     /// A stretch of the intervals. It has every truth and belief that is open at this event.
-    #[doc(hidden)]
     pub fn intervals_around(&self, id: EventId) -> &[Interval] {
         let at = self.record.events.get(id.0 as usize).map_or(self.end, |event| event.at);
         self.interval_index.around(&self.judgement.intervals, id, at)
     }
 
     /// Like [`event::token`], which searches the whole record for a grant without a token.
-    #[doc(hidden)]
     pub fn token(&self, event: &Event<Testimony>) -> Option<Token> {
         event::token_with(&self.record, event, &|grant| self.token_of(grant))
     }
 
     /// Like [`event::token_of`], without that search.
-    #[doc(hidden)]
     pub fn token_of(&self, grant: Grant) -> Option<Token> {
         self.tokens.get(&grant).copied()
     }
 
     /// The names of the tables that the judge has taken for data, although they behave like a lock.
-    #[doc(hidden)]
     pub fn maybe_locks(&self) -> impl Iterator<Item = &str> {
         let names = (0..).zip(self.compiled.scenario.tables.keys());
         names.filter(|(table, _)| self.maybe_locks.contains(table)).map(|(_, name)| name.as_str())
     }
 
     /// Whether only `locked` lines tell this lock's holders, as with a table. No server knows them.
-    #[doc(hidden)]
     pub fn is_unserved(&self, lock: LockId) -> bool {
         self.compiled.setup.unserved_locks.contains(&lock)
     }
@@ -233,39 +252,33 @@ impl Run {
     }
 
     /// What the storage checks at an event.
-    #[doc(hidden)]
     pub fn check(&self, id: EventId) -> Check {
         self.check_at(self.record.event(id).at)
     }
 
     /// What the storage checks at a time.
-    #[doc(hidden)]
     pub fn check_at(&self, at: Micros) -> Check {
         Check::named(&self.setting_at(Check::KEY, at))
     }
 
     /// Whether a later holder is meant to get a higher token with its lock.
-    #[doc(hidden)]
     pub fn has_ordered_tokens(&self) -> bool {
         self.compiled.token_order == TokenOrder::Rising
     }
 
     /// Whether an operation carries only its lock's unordered value. With `fence`, a program can
     /// send a token of its own instead.
-    #[doc(hidden)]
     pub fn carries_lock_value(&self, op: &Operation) -> bool {
         let is_own = op.fenced && op.token != op.grant.and_then(|grant| self.token_of(grant));
         !self.has_ordered_tokens() && !is_own
     }
 
     /// What makes a client the holder.
-    #[doc(hidden)]
     pub fn mechanism(&self) -> Mechanism {
         self.compiled.mechanism
     }
 
     /// What the system calls a message in the pictures, unless its name says all.
-    #[doc(hidden)]
     pub fn label(&self, id: MsgId) -> Option<Label> {
         let note = self.record.event(self.record.sending(id)).note();
         let (message, names) = (self.record.message(id), self.names());
@@ -278,7 +291,6 @@ impl Run {
 
     /// Maps each opaque id in the run, such as an etcd lease id, to the client that received it.
     /// Diagrams show that client's name instead of the id.
-    #[doc(hidden)]
     pub fn opaque_ids(&self) -> &Table<String, OpaqueId> {
         self.opaque_ids.get_or_init(|| {
             let mut ids = Table::new();
@@ -297,7 +309,6 @@ impl Run {
     }
 
     /// The run's system, if it is one of Lockscope's own.
-    #[doc(hidden)]
     pub fn system(&self) -> Option<&'static dyn System> {
         Registry::standard().find(&self.compiled.scenario.system)
     }
@@ -378,7 +389,7 @@ fn tokens(record: &Record<Locks>) -> Table<Grant, Token> {
 ///
 /// This is a trait so that the first lesson, which defines none of these, need not download the
 /// implementation.
-pub trait Presentation: std::fmt::Debug + std::any::Any {
+pub trait Presentation: std::fmt::Debug + std::any::Any + Send + Sync {
     /// The display label of a cell, or of a column such as `seats.owner`, if the lesson sets one.
     fn label(&self, name: &str) -> Option<&str>;
 

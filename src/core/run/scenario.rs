@@ -52,15 +52,12 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
     /// The steps that programs can call, by name.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub steps: Table<String, StepSpec>,
     /// The inputs and cells that only those steps can name.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hidden: Vec<String>,
     /// The programs come from the editor or from a link, so a run has a small budget.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub typed: bool,
     /// The clients, by node id.
@@ -121,13 +118,11 @@ pub struct ClientSpec {
     #[serde(default)]
     pub on: Table<String, TaskSpec>,
     /// Numbers that the programs can use but not change, such as `me`.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub inputs: Table<String, i64>,
 }
 
 /// A step that the scenario gives to its programs, such as `deposit(x)`.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct StepSpec {
     /// The local that holds the argument.

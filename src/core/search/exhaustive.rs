@@ -21,9 +21,11 @@ use super::reorderings::{PausedWorld, Scan};
 use super::schedules::{
     CheckResult, PauseOutcome, ScannedPlace, Schedule, SearchGoal, TriedSchedule,
 };
-use super::threshold::Compile;
 use crate::run::{Compiled, Edit, Names, Scenario, ScenarioError};
 use crate::sim::{Discard, Execution, Micros, Set, sort};
+
+/// A callback that compiles the scenario with the given edits.
+pub type Compile<'s> = dyn Fn(&[String]) -> Result<Compiled, Vec<ScenarioError>> + 's;
 
 /// The resource checks to compare. The search adds the scenario's own check if it is not listed.
 pub const CHECKS: [&str; 3] = ["none", "token", "version"];

@@ -1,5 +1,5 @@
-//! Searches over many runs: the threshold search, the exhaustive search and the crash points. They
-//! find which schedule change alters the outcome, if any does.
+//! Searches over many runs: the exhaustive search and the crash points. They find which
+//! schedule change alters the outcome, if any does.
 
 mod crash_points;
 mod exhaustive;
@@ -9,13 +9,9 @@ mod mix;
 mod periodicity;
 mod reorderings;
 mod schedules;
-mod threshold;
 
 pub use crash_points::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME};
-pub use exhaustive::{CHECKS, ExhaustiveSearch, MOST_WORK};
+pub use exhaustive::{CHECKS, Compile, ExhaustiveSearch, MOST_WORK};
 pub use harm_counts::{HarmCount, HarmCounter, HarmCounts};
 pub use mix::Mix;
 pub use schedules::{CheckResult, PauseOutcome, ScannedPlace, Schedule, SearchGoal, TriedSchedule};
-pub use threshold::{
-    Compile, Goal, NoThreshold, Swap, Threshold, find_threshold, find_threshold_between,
-};

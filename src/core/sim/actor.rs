@@ -75,7 +75,6 @@ pub trait Actor<D: Domain> {
     /// The process's main program ended.
     fn on_exit(&mut self, _cx: &mut Cx<'_, D>) {}
     /// A task starts anew. Replies to its earlier calls must not complete its new ones.
-    #[doc(hidden)]
     fn on_respawn(&mut self, _task: usize) {}
     /// Settings changed.
     fn on_settings(&mut self, _settings: &D::Settings) {}
@@ -88,7 +87,6 @@ pub trait Actor<D: Domain> {
         Vec::new()
     }
     /// What the cluster draws of the actor besides its facts.
-    #[doc(hidden)]
     fn insides(&self, _now: Micros, _clocks: &Clocks) -> Insides {
         Insides::default()
     }

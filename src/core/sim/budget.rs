@@ -6,7 +6,6 @@ use super::domain::ProcId;
 use super::program::Instr;
 
 /// The budget of a scenario from a file. Only computing counts.
-#[doc(hidden)]
 pub const RUN_BUDGET: u64 = 100_000_000;
 /// What the scans of a file's run may cost besides: some ten million rows or znodes.
 const SCAN_BUDGET: u64 = 100_000_000;

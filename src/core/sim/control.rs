@@ -106,7 +106,6 @@ impl<D: Domain> World<D> {
     }
 }
 
-#[doc(hidden)]
 impl<D: Domain> World<D> {
     /// Handles the next queue entry if it is due before `at`.
     pub fn step_before(&mut self, at: Micros, sink: &mut dyn Sink<D>) -> bool {

@@ -271,7 +271,6 @@ impl Expr {
     }
 
     /// Like `parse`. An operand such as `f(…)` or `a.b` goes to `other`, which returns its index.
-    #[doc(hidden)]
     pub fn parse_with(
         scanner: &mut Scanner<'_>,
         names: &[String],

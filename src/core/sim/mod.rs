@@ -27,7 +27,6 @@ mod process;
 mod program;
 mod queue;
 mod record;
-mod released;
 mod rng;
 mod scanner;
 mod suggestions;
@@ -37,17 +36,17 @@ pub(crate) mod turns;
 mod world;
 
 pub use actor::{Actor, Cx, Flow};
-pub use budget::RUN_BUDGET;
+pub use budget::{Overflow, RUN_BUDGET, Stored};
 pub use collections::{Set, Table, TableEntry, sort, sort_by, sort_by_key};
 pub use control::Pending;
 pub use disk::Disk;
 pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};
 pub(crate) use expr::COMPARISONS;
 pub use expr::{Binary, Expr};
+pub use insides::{Insides, LibraryTimer, LockWait, RowNote, Session, SessionLock, Timer};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
 pub(crate) use paged_table::PagedTable;
-#[doc(hidden)]
 pub use parser::{Cut, Language, Statement, narrow_form, statements};
 pub(crate) use parser::{
     Given, GivenStep, Mistake, UNNAMED_TASK, is_quote, is_short_sql, one_per_line, parse_task,
@@ -59,10 +58,9 @@ pub use process::{TaskState, Waiting};
 pub(crate) use program::length_at;
 pub use program::{Instr, Line, LocalNames, Outcome, Pc, Task, Trigger, local_name};
 pub use record::{Causes, Discard, Event, Limit, MessageInfo, Record, Sink, What};
-#[allow(deprecated)]
-pub use released::reference;
 pub use rng::{Purpose, keyed, up_to};
 pub use scanner::{Lexeme, LineError, Scanner};
 pub use suggestions::{instead, list, meant};
 pub use time::{Clock, ClockKind, Clocks, Local, Micros, Ratio};
+pub use turns::{ProgramLine, Turn};
 pub use world::{MOST_AT_ONCE, MOST_EVENTS, World};

@@ -100,13 +100,10 @@ pub enum Instr<Op> {
     /// An instruction that the process's actor executes.
     Call(Op),
     /// Starts the task with this index, or starts it anew.
-    #[doc(hidden)]
     Spawn(usize),
     /// Sets a local to a fresh value.
-    #[doc(hidden)]
     Random(usize),
     /// Begins the given step with this name. The step's instructions follow.
-    #[doc(hidden)]
     Given(&'static str),
 }
 
@@ -131,7 +128,6 @@ pub struct Line<Op> {
     /// The parsed instruction.
     pub instr: Instr<Op>,
     /// The index of the written line in its task's text.
-    #[doc(hidden)]
     pub source: usize,
 }
 
@@ -156,7 +152,7 @@ pub enum Trigger {
     /// A notice with this name that the actor raises: the task is a handler.
     Notice(String),
     /// A `spawn` block in the text of `task`. The block's body begins at `line`.
-    #[doc(hidden)]
+    #[allow(missing_docs, reason = "the variant explains both")]
     Spawn { task: usize, line: usize },
 }
 
@@ -199,13 +195,10 @@ pub struct LocalNames {
     /// How many loops the process's programs hold.
     pub counters: usize,
     /// The tasks whose `spawn` block is still to come.
-    #[doc(hidden)]
     pub unspawned: Vec<usize>,
     /// The lowest index among the locals that the current line sets. Inputs have the lowest.
-    #[doc(hidden)]
     pub lowest_set: Option<usize>,
     /// The current line belongs to a given step.
-    #[doc(hidden)]
     pub in_step: bool,
 }
 

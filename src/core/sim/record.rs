@@ -114,7 +114,6 @@ pub enum Limit {
     /// [`super::MOST_AT_ONCE`] events happened without time advancing.
     AtOnce,
     /// The programs have used up the run's budget of instructions, or have stored or scanned too much.
-    #[doc(hidden)]
     Budget,
 }
 

@@ -209,7 +209,6 @@ impl<D: Domain> World<D> {
     }
 
     /// What the run has cost so far: its events, and as many more as its computing is worth.
-    #[doc(hidden)]
     pub fn cost(&self) -> u32 {
         self.events() + self.kernel.budget.computing_in_events()
     }
@@ -229,7 +228,8 @@ impl<D: Domain> World<D> {
         &self.kernel.used
     }
 
-    pub(crate) fn insides(&self, proc: ProcId) -> Insides {
+    /// What a node shows of its own machinery.
+    pub fn insides(&self, proc: ProcId) -> Insides {
         let index = usize::from(proc.0);
         self.actors[index].insides(self.kernel.now, &self.kernel.procs[index].clocks)
     }
@@ -254,7 +254,6 @@ impl<D: Domain> World<D> {
 
     /// The line that a running task executes now: the task in whose text it was written, and its index
     /// there. For a `spawn` block, that is the task around the block.
-    #[doc(hidden)]
     pub fn source_line(&self, proc: ProcId, task: usize) -> Option<(usize, usize)> {
         let (state, pc) = self.next_instruction(proc, task)?;
         if matches!(state, TaskState::Idle | TaskState::Ended) {
@@ -270,7 +269,6 @@ impl<D: Domain> World<D> {
     }
 
     /// A task's state, and the index of its next instruction in the plan.
-    #[doc(hidden)]
     pub fn next_instruction(&self, proc: ProcId, task: usize) -> Option<(&TaskState, Pc)> {
         let task = self.kernel.procs[usize::from(proc.0)].tasks.get(task)?;
         Some((&task.state, task.pc))

@@ -80,13 +80,10 @@ pub enum Fact {
     /// A replica has a copy of the lock's key.
     Copy { lock: LockId, token: Option<Token> },
     /// How many times the holder of a re-entrant lock has acquired it, less its releases.
-    #[doc(hidden)]
     HoldCount { lock: LockId, count: i64 },
     /// A client's library renews its locks at this interval.
-    #[doc(hidden)]
     Watchdog { period: Micros },
     /// The value that a client's transaction sees in a cell.
-    #[doc(hidden)]
     Snapshot { cell: CellId, value: i64, client: ProcId },
 }
 

@@ -41,7 +41,6 @@ pub mod postgres;
 mod records;
 pub mod redis;
 mod registry;
-mod released;
 pub(crate) mod resource;
 mod rules;
 mod settings;
@@ -61,17 +60,23 @@ pub(crate) use client::{
     HandMadeLocks, Ways, declared_locks, is_avoidable, is_keyword, is_repeated_work, lock_tables,
     own_instructions, reachable, reachable_before, round_openers, target, unserved_locks,
 };
+pub use commits::{Commit, Commits};
 pub use deployment::{Deployment, Group};
 pub use domain::Locks;
 pub use facts::{Fact, ON_DISK, Piece, TableRow, UNNUMBERED};
+pub use label::Label;
+pub use mechanism::{Mechanism, TokenOrder};
 pub use message::{Body, Content, Inquiry, Spell};
 pub(crate) use own_word::KeyUse;
 pub(crate) use own_word::Source;
 pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc, WorkRole};
+pub use postgres::events::NO_ROW_KIND;
 pub use registry::{NotLoaded, Registry};
+pub use resource::check::{Check, Tokens};
 pub use resource::{Condition, Gateway, RESOURCE_RULES, Resource, by_hand};
 pub use rules::{Basis, Rule, Rules, TranscriptSteps};
 pub use settings::{COMMON, Preset, Setting, SettingKind, Settings, SettingsError};
+pub use steps::{Activity, Step};
 pub use stored::{KEY_COLUMN, Stored, TableSpec};
 pub use system::{Example, ServerSpec, System};
 pub use vocabulary::Vocabulary;

@@ -49,11 +49,10 @@ pub struct OwnOp {
     /// Whether the instruction can get a grant with a token.
     pub acquires: bool,
     /// What the instruction means for the work that the judge follows.
-    #[doc(hidden)]
     pub role: WorkRole,
 }
 
-#[doc(hidden)]
+/// What an instruction means for the work that the judge follows.
 #[derive(Clone, Default, Debug)]
 pub struct WorkRole {
     pub(crate) writes: Targets,

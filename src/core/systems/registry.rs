@@ -65,7 +65,6 @@ impl Registry {
     }
 
     /// Whether the page of a release loads this system on demand.
-    #[doc(hidden)]
     pub fn is_chunk(name: &str) -> bool {
         CHUNKS.contains(&name)
     }

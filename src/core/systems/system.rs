@@ -30,7 +30,6 @@ pub trait System: Sync {
         Deployment::Primary
     }
     /// What makes a client the holder under these settings.
-    #[doc(hidden)]
     fn mechanism(&self, settings: &Settings) -> Mechanism {
         if self.deployment(settings).is_independent() {
             Mechanism::Quorum
@@ -40,7 +39,6 @@ pub trait System: Sync {
     }
     /// How the tokens compare under these settings. A system from outside Lockscope says that by
     /// naming them [`super::UNORDERED`].
-    #[doc(hidden)]
     fn token_order(&self, settings: &Settings) -> TokenOrder {
         if is_unordered(self.wording(settings).token) {
             TokenOrder::Unordered
@@ -49,50 +47,41 @@ pub trait System: Sync {
         }
     }
     /// What the pictures write on the system's messages. Without a label, a message has its name.
-    #[doc(hidden)]
     fn labeller(&self) -> Labeller {
         |_, _, _| None
     }
     /// The id in a reply, if it means nothing to a learner, such as an etcd lease id. Diagrams
     /// replace it with the name of the client that received it.
-    #[doc(hidden)]
     fn opaque_id(&self, _reply: &Body) -> Option<String> {
         None
     }
     /// The system's own settings, in addition to [`super::COMMON`].
     fn settings(&self) -> &'static [Setting];
     /// The steps that the client library follows under these settings, if they are worth showing.
-    #[doc(hidden)]
     fn steps(&self, _settings: &Settings) -> Vec<Step> {
         Vec::new()
     }
     /// The path under which the entries of a lock's queue stand, if the system has paths.
-    #[doc(hidden)]
     fn queue_path(&self, _lock: &str) -> Option<String> {
         None
     }
     /// What the pictures call the entry of a queue that has this name and number.
-    #[doc(hidden)]
     fn entry_label(&self, _name: &str, number: i64) -> String {
         format!("#{number}")
     }
     /// What the token is, if it has a name of its own that says nothing to a learner.
-    #[doc(hidden)]
     fn token_meaning(&self) -> Option<&'static str> {
         None
     }
     /// What the system calls a session, if the cluster draws one for each client.
-    #[doc(hidden)]
     fn session_noun(&self) -> Option<&'static str> {
         None
     }
     /// What the system calls the holder of a lock, if it has a word of its own.
-    #[doc(hidden)]
     fn holder_noun(&self) -> Option<&'static str> {
         None
     }
     /// Adds who has committed these rows, and what they were before. No server remembers that.
-    #[doc(hidden)]
     fn add_row_history(
         &self,
         _settings: &Settings,
@@ -101,12 +90,10 @@ pub trait System: Sync {
     ) {
     }
     /// The events whose marks would only repeat the request above them and its reply.
-    #[doc(hidden)]
     fn evident_events(&self) -> &'static [EventSpec] {
         &[]
     }
     /// How long a server answers nobody after a restart, if at all.
-    #[doc(hidden)]
     fn restart_delay(&self, _settings: &Settings) -> Option<Micros> {
         None
     }
@@ -124,7 +111,6 @@ pub trait System: Sync {
         &[]
     }
     /// The judge's rules for the reports in those events.
-    #[doc(hidden)]
     fn hearing(&self) -> Option<Hearing> {
         None
     }
@@ -134,27 +120,22 @@ pub trait System: Sync {
     }
     /// How programs are cut into statements. The system names the function, so that a page loads
     /// the one for SQL and scripts only with a system that has them.
-    #[doc(hidden)]
     fn cut(&self) -> Cut {
         one_per_line
     }
     /// The reason why servers with these settings cannot run one of those words.
-    #[doc(hidden)]
     fn cannot_run(&self, _settings: &Settings, _op: &OwnOp) -> Option<&'static str> {
         None
     }
     /// The key that a line of a program takes as a lock, if the system has keys.
-    #[doc(hidden)]
     fn key_taken_by<'l>(&self, _line: &'l str) -> Option<&'l str> {
         None
     }
     /// Whether a statement's script compares the value of a key.
-    #[doc(hidden)]
     fn script_checks_owner(&self, _statement: &str) -> bool {
         false
     }
     /// Whether a statement's script takes a reply of 0 or 1 for false or true.
-    #[doc(hidden)]
     fn script_tests_a_number(&self, _statement: &str) -> bool {
         false
     }

@@ -33,7 +33,6 @@ pub struct Vocabulary {
     /// programs.
     pub under: Set<(LockId, CellId)>,
     /// Whether any program has `fence`. Collected while parsing programs.
-    #[doc(hidden)]
     pub fences: bool,
 }
 

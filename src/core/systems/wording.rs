@@ -61,7 +61,6 @@ pub const UNORDERED: &str = "random value";
 pub(crate) const CHOSEN: &str = "lock value";
 
 /// Whether tokens of this name have no order. Only a system from outside Lockscope is asked by name.
-#[doc(hidden)]
 pub fn is_unordered(token: &str) -> bool {
     token == UNORDERED || token == CHOSEN
 }

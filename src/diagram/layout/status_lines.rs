@@ -1,9 +1,9 @@
 //! Words the status line under each lane's name, such as `has token 42`, and fits it to the header.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{Rejection, Testimony, Token};
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{EventId, ProcId, Table, What};
+use lockscope_core::systems::Check;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Account, Belief, Moment, WriteFate};
 

@@ -29,7 +29,6 @@ impl Area {
     }
 
     /// The square that reaches this far from a point.
-    #[doc(hidden)]
     pub fn around(at: Point, reach: i32) -> Area {
         Area::sized(at.x - reach, at.y - reach, 2 * reach, 2 * reach)
     }

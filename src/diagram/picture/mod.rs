@@ -113,7 +113,6 @@ impl Mark {
     }
 
     /// Whether the mark shows at a moment at which the `pending` events have yet to happen.
-    #[doc(hidden)]
     pub fn has_appeared(&self, at: Micros, pending: &Range<u32>) -> bool {
         let is_pending = self.from == at && pending.contains(&self.event.0);
         self.from <= at && !is_pending && !self.is_replaced(at)
@@ -150,6 +149,7 @@ pub struct DurationSlot {
 
 /// A run, laid out.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
+#[non_exhaustive]
 pub struct Picture {
     /// The width in pixels.
     pub width: i32,
@@ -178,6 +178,14 @@ pub struct Picture {
 }
 
 impl Picture {
+    /// A copy without anything below the header.
+    #[must_use]
+    pub fn header_only(&self) -> Picture {
+        let (marks, shared, knots, durations) = Default::default();
+        let (lanes, groups) = (self.lanes.clone(), self.groups.clone());
+        Picture { lanes, groups, marks, shared, knots, durations, ..*self }
+    }
+
     /// The lane that shows a node. Several servers may share one.
     pub fn lane(&self, node: ProcId) -> Option<&Lane> {
         self.lanes.iter().find(|lane| lane.node == node || lane.folded.contains(&node))
@@ -252,7 +260,6 @@ impl Picture {
 
     /// Like [`Mark::has_appeared`]. But a call's marks carry the event of its sending, so they also
     /// wait for the effect that they show.
-    #[doc(hidden)]
     pub fn has_appeared(&self, run: &Run, mark: &Mark, at: Micros, pending: &Range<u32>) -> bool {
         let waits = || {
             let first = self.shared.partition_point(|(event, _)| event.0 < pending.start);

@@ -292,7 +292,6 @@ impl Shape {
     }
 
     /// The tail and the tip of a level arrow whose message travels at this time.
-    #[doc(hidden)]
     pub fn travelled(&self, at: Micros) -> Option<[Point; 2]> {
         let Shape::Message { sent, arrives: Some(arrives), .. } = *self else { return None };
         let [tail, head] = self.level_ends().filter(|_| (sent..arrives).contains(&at))?;

@@ -1,9 +1,9 @@
 //! What a message says, in the same words on a wire of the cluster and on an arrow of the diagram.
 
-use lockscope_core::internal::Label;
 use lockscope_core::judge::{Ask, Testimony, Token};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::MsgId;
+use lockscope_core::systems::Label;
 use lockscope_narrate::{CONFLICT, short_name, tally};
 
 use super::inbox::{email_name, is_email};

@@ -3,10 +3,10 @@
 //! More than five clients get thin lanes. The servers of a consensus group share one lane, unless a
 //! fault or the lesson's text concerns one of them and the picture is wide enough.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{MsgId, ProcId, What};
+use lockscope_core::systems::Check;
 
 use super::plot::Plot;
 use crate::layout::cut_names::cut_short;

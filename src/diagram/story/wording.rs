@@ -1,10 +1,9 @@
 //! The words on a row's arrows.
 
-use lockscope_core::internal::{Check, commits};
 use lockscope_core::judge::{Operation, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Instr, MsgId, ProcId, Table, sort};
-use lockscope_core::systems::{Condition, Op};
+use lockscope_core::systems::{Check, Condition, Op};
 use lockscope_narrate as narrate;
 
 use super::labels::{Font, Piece};
@@ -192,7 +191,7 @@ impl Wording<'_> {
         let (plot, run) = (self.plot, self.plot.run);
         if !plot.is_with_a_voter(replies[0]) {
             let mut words = self.content(replies[0], Font::Strong);
-            if let Some(behind) = commits(run).lag(run.record.sending(replies[0])) {
+            if let Some(behind) = run.commits().lag(run.record.sending(replies[0])) {
                 let server = plot.name(run.record.message(replies[0]).from);
                 let lag =
                     format!("\nfrom {server}, {} behind", narrate::tally(behind as u32, "change"));

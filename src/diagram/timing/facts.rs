@@ -1,9 +1,9 @@
 //! Collects what the timing diagram shows of a run. These facts have times, but no pixels.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{Ask, BeliefEnd, CellId, Finding, IntervalKind, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Halt, Micros, Outcome, ProcId, What, sort_by_key};
+use lockscope_core::systems::Check;
 use lockscope_narrate::Ledger;
 use lockscope_narrate::account::is_suspension;
 use lockscope_narrate::facts::{Access, RunFacts};

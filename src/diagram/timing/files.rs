@@ -28,7 +28,6 @@ pub fn svg(run: &Run) -> String {
 }
 
 /// That diagram as an element, for a page that has the styles.
-#[doc(hidden)]
 pub fn whole_run(run: &Run) -> Element {
     let facts = Facts::of(run);
     let (gutter, mut axis) = (84, TimeAxis::beyond(facts.last_change()));

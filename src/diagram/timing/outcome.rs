@@ -1,12 +1,13 @@
 //! How a whole run ends, in the few categories of an outcome band.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
+use lockscope_core::systems::Check;
+use lockscope_narrate as narrate;
+use lockscope_narrate::Ending;
 use lockscope_narrate::account::{Account, Moment, Severity};
 use lockscope_narrate::facts::RunFacts;
-use lockscope_narrate::{self as narrate, Ending};
 
 use super::server_facts::survives_failover_by_luck;
 

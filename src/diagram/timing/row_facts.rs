@@ -1,10 +1,11 @@
 //! The hold on a row that has an owner and an expiry time, such as a reserved seat.
 
-use lockscope_core::internal::{CommittedChange, NO_ROW_KIND, committed_changes};
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{CommittedChange, Testimony, committed_changes};
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_narrate::{self as narrate, StoryTerms, ValueFormat};
+use lockscope_core::systems::NO_ROW_KIND;
+use lockscope_narrate as narrate;
+use lockscope_narrate::{StoryTerms, ValueFormat};
 
 use super::clients::rounded;
 use super::coordinates::{Lane, Span};

@@ -4,7 +4,7 @@ use lockscope_core::judge::{Rejection, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_narrate::facts::{Access, AccessKind, PassedCheck, RunFacts};
-use lockscope_narrate::{self as narrate, Ending, Tone};
+use lockscope_narrate::{self as narrate, Tone};
 
 use super::clients::in_hundredths;
 use super::lengths::Lengths;
@@ -132,8 +132,7 @@ impl Lengths {
 /// The verdict, worded as in the line under a lesson's pictures.
 fn verdict(run: &Run) -> String {
     let last = EventId(run.record.events.len().saturating_sub(1) as u32);
-    let (_, line) =
-        narrate::verdict_line(run, (Ending::of(run), &narrate::result(run)), last, true);
+    let (_, line) = narrate::verdict_line(run, &narrate::result(run), last, true);
     line + "."
 }
 

@@ -57,14 +57,12 @@ impl Assertion {
     }
 
     /// The events that the assertion says to happen.
-    #[doc(hidden)]
     pub fn events(&self, run: &Run) -> Vec<EventId> {
         let AssertionForm::Happen(events) = &self.0 else { return Vec::new() };
         events.iter().filter_map(|(event, _)| event.find(run)).collect()
     }
 
     /// Whether a condition on the figures was false at the start, and is true in this part of the run.
-    #[doc(hidden)]
     pub fn has_become_true(&self, run: &Run, so_far: &Judgement) -> bool {
         let AssertionForm::Holds(expr) = &self.0 else { return false };
         let is_true = |judgement: &Judgement| {

@@ -59,13 +59,11 @@ impl Assertion {
     }
 
     /// Whether the assertion rules out this fault.
-    #[doc(hidden)]
     pub fn forbids(&self, edit: &run::Edit) -> bool {
         matches!(&self.0, AssertionForm::Without(without) if without.forbids(edit))
     }
 
     /// Whether the assertion demands a value of this setting, or rules out its change.
-    #[doc(hidden)]
     pub fn restricts_setting(&self, key: &str) -> bool {
         match &self.0 {
             AssertionForm::Setting(own, _) => own == key,

@@ -157,15 +157,20 @@ fn scan_expr(s: &mut Scanner<'_>, names: &Names) -> Result<Expr, LineError> {
 
 #[cfg(test)]
 mod tests {
-    use lockscope_core::run::Node;
+
+    use lockscope_core::run::compile;
+    use lockscope_core::systems::Registry;
 
     use super::*;
 
     fn error(text: &str) -> (usize, String) {
-        let client = lockscope_core::run::NodeKind::Client;
-        let node = Node { id: "client-a".into(), label: "Client A".into(), kind: client };
-        let cells = vec!["balance".to_string()];
-        let names = Names { nodes: vec![node], cells, ..Names::default() };
+        let scenario = r#"{
+            "system": "lease",
+            "cells": { "balance": 0 },
+            "clients": { "client-a": { "program": ["acquire"] } }
+        }"#;
+        let scenario = serde_json::from_str(scenario).unwrap();
+        let names = compile(&scenario, &[], &Registry::standard()).unwrap().names;
         match Assertion::parse(text, &names) {
             Ok(_) => (usize::MAX, String::new()),
             Err(error) => (error.at, error.message),

@@ -24,6 +24,7 @@ use crate::variant::Variant;
 
 /// The result of checking a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
 pub struct Checked {
     /// The number of passed assertions. Beats and predictions count as assertions.
     pub passed: usize,

@@ -8,7 +8,8 @@ use super::heading::{self, BeatDraft};
 use super::source::Source;
 use super::toml_reader::{one_of, short};
 use crate::exercise::Level;
-use crate::language::{Summary, is_unspaced, own_heading};
+use crate::language::is_unspaced;
+use crate::summary::Summary;
 use crate::text::{Block, Inline, LinkTarget};
 
 pub const MOST_BEATS: usize = 40;
@@ -34,7 +35,7 @@ pub struct LessonBody {
     pub misread: bool,
     pub intro: Vec<Block>,
     pub beats: Vec<BeatDraft>,
-    pub remember: Vec<Block>,
+    pub remember: Summary,
     /// The byte offsets of `# Remember` and `# Go deeper`.
     pub remember_byte: Option<usize>,
     pub deeper_byte: Option<usize>,
@@ -57,7 +58,6 @@ pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool)
         section: Section::Story,
         heading: None,
         links: Vec::new(),
-        own_headings: Vec::new(),
     };
     // Old-style footnotes need no definition in the body. The front matter defines them.
     let options = Options::ENABLE_HEADING_ATTRIBUTES | Options::ENABLE_OLD_FOOTNOTES;
@@ -66,7 +66,7 @@ pub fn body(source: &mut Source<'_>, base: usize, exists: &dyn Fn(&str) -> bool)
     }
     reader.check_links();
     reader.check_sections();
-    reader.note_bold_headings();
+    reader.take_bold_headings();
     reader.body
 }
 
@@ -106,8 +106,6 @@ struct MarkdownReader<'s, 't> {
     heading: Option<(Range<usize>, String)>,
     /// Links to beats, with their byte offsets.
     links: Vec<(String, usize)>,
-    /// The author's words for `# Remember` and `# Go deeper`.
-    own_headings: Vec<String>,
 }
 
 impl MarkdownReader<'_, '_> {
@@ -248,7 +246,7 @@ impl MarkdownReader<'_, '_> {
     fn block(&mut self, block: Block) {
         match (self.stack.last_mut(), self.body.beats.last_mut()) {
             (Some(frame), _) => frame.blocks.push(block),
-            (None, _) if self.section == Section::Remember => self.body.remember.push(block),
+            (None, _) if self.section == Section::Remember => self.body.remember.lines.push(block),
             (None, Some(draft)) if self.section == Section::Deeper && !draft.beat.deeper => {
                 if let Some(byte) = self.body.deeper_byte.filter(|_| !self.body.misread) {
                     let message = "found text right below `# Go deeper`, expected a part's heading";
@@ -466,14 +464,12 @@ impl MarkdownReader<'_, '_> {
     }
 
     fn section_start(&mut self, section: Section, title: &str, byte: usize) {
-        if !matches!(title, "Remember" | "Go deeper") {
-            self.body.remember.push(own_heading(title));
-            self.own_headings.push(title.into());
-        }
-        let start = match section {
-            Section::Remember => &mut self.body.remember_byte,
-            _ => &mut self.body.deeper_byte,
+        let LessonBody { remember, remember_byte, deeper_byte, .. } = &mut self.body;
+        let (heading, start) = match section {
+            Section::Remember => (&mut remember.heading, remember_byte),
+            _ => (&mut remember.deeper_heading, deeper_byte),
         };
+        *heading = (!matches!(title, "Remember" | "Go deeper")).then(|| title.into());
         *start = Some(self.base + byte);
         if section <= self.section || self.body.headings == 0 {
             let expected =
@@ -483,14 +479,17 @@ impl MarkdownReader<'_, '_> {
         self.section = section;
     }
 
-    /// A summary keeps its own headings as bold paragraphs, so it takes the author's for headings too.
-    fn note_bold_headings(&mut self) {
+    /// A bold paragraph beside the list replaces a heading, which the author may not expect.
+    fn take_bold_headings(&mut self) {
         let Some(byte) = self.body.remember_byte else { return };
-        let Summary { heading, deeper_heading, .. } = Summary::of_blocks(&self.body.remember);
-        for (title, usual) in [(heading, "Remember"), (deeper_heading, "Go deeper")] {
-            if let Some(title) =
-                title.filter(|title| !self.own_headings.iter().any(|own| own == title))
-            {
+        let before = self.body.remember.clone();
+        self.body.remember.take_bold_headings();
+        let after = &self.body.remember;
+        for (own, taken, usual) in [
+            (before.heading, &after.heading, "Remember"),
+            (before.deeper_heading, &after.deeper_heading, "Go deeper"),
+        ] {
+            if let (None, Some(title)) = (own, taken) {
                 let found = format!("the bold paragraph “{title}” replaces the heading “{usual}”");
                 self.source
                     .note(byte, format!("{found}; move it into the list, or write `# {title}`"));
@@ -499,7 +498,7 @@ impl MarkdownReader<'_, '_> {
     }
 
     fn check_sections(&mut self) {
-        let summary = Summary::of_blocks(&self.body.remember).lines;
+        let summary = self.body.remember.lines.as_slice();
         if let Some(byte) = self.body.remember_byte
             && !matches!(summary, [Block::List(lines) | Block::Steps(lines)] if (3..=5).contains(&lines.len()))
         {

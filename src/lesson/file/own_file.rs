@@ -5,7 +5,7 @@ use serde_json::json;
 use super::check::check;
 use super::read::draft_with;
 use super::source::Located;
-use crate::packed::pack_with_terms;
+use crate::packed::pack;
 use crate::position::SourcePosition;
 
 /// Reads and checks a file, and replies in JSON.
@@ -20,7 +20,7 @@ pub fn read_for_page(name: &str, bytes: &[u8]) -> String {
     // A browser cannot look for the neighbouring files that a lesson links to.
     let draft = draft_with(name, bytes, &|_| true);
     let mut problems = draft.lacks.clone();
-    let (difference, terms) = (draft.difference.clone(), draft.story_terms().clone());
+    let difference = draft.difference.clone();
     let mut lesson = match draft.runnable() {
         Ok(lesson) => lesson,
         Err(errors) => return reply(None, &errors),
@@ -39,7 +39,7 @@ pub fn read_for_page(name: &str, bytes: &[u8]) -> String {
     if lesson.title.is_empty() {
         lesson.title = name.into();
     }
-    reply(Some(pack_with_terms(&lesson, &terms)), &problems)
+    reply(Some(pack(&lesson)), &problems)
 }
 
 /// An id for a file that has none: `my-race` for `My race.toml`.

@@ -22,6 +22,7 @@ use crate::position::SourcePosition;
 
 /// The reason why a lesson file failed to load.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum ReadError {
     /// The file cannot be read. Holds the reason in plain words.
     Unreadable(String),
@@ -51,22 +52,14 @@ pub struct Draft {
     /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
     surprises: Vec<Located>,
-    terms: StoryTerms,
     /// A warning if the file is an exported run, and the simulation now gives another one.
     pub difference: Option<String>,
 }
 
 impl Draft {
     /// The notes on text that readers will see in another way than its author means.
-    #[doc(hidden)]
     pub fn surprises(&self) -> &[Located] {
         &self.surprises
-    }
-
-    /// The labels, value formats and rule names that the lesson defines for its diagrams.
-    #[doc(hidden)]
-    pub fn story_terms(&self) -> &StoryTerms {
-        &self.terms
     }
 
     /// Returns the lesson if it can run.
@@ -210,7 +203,7 @@ pub(super) fn draft_with(name: &str, bytes: &[u8], exists: &dyn Fn(&str) -> bool
     };
     let (text, trouble) = plain(&text);
     let mut source = Source::new(&text);
-    let (lesson, terms) = lesson(&mut source, trouble, exists).unzip();
+    let lesson = lesson(&mut source, trouble, exists);
     let sorted = |mut errors: Vec<Located>| {
         errors.sort();
         errors.dedup();
@@ -223,7 +216,6 @@ pub(super) fn draft_with(name: &str, bytes: &[u8], exists: &dyn Fn(&str) -> bool
         lacks: sorted(lacks),
         notes: sorted([notes.clone(), advice].concat()),
         surprises: sorted(notes),
-        terms: terms.unwrap_or_default(),
         difference: None,
     }
 }
@@ -232,7 +224,7 @@ fn lesson(
     source: &mut Source<'_>,
     trouble: Option<Trouble>,
     exists: &dyn Fn(&str) -> bool,
-) -> Option<(Lesson, StoryTerms)> {
+) -> Option<Lesson> {
     let (front_at, rest) = split(source)?;
     let from = front_at.start;
     let words = body(source, rest, exists);
@@ -264,7 +256,7 @@ fn lesson(
     let timed = words.beats.iter().filter(|draft| draft.shows_timing);
     let timing_parts = timed.map(|draft| draft.beat.id.clone()).collect();
     let terms = StoryTerms { timing_parts, ..story_terms(source, tree.get_ref(), from, &lesson) };
-    Some((lesson, terms))
+    Some(Lesson { story_terms: terms.into(), ..lesson })
 }
 
 /// Reports a third `+++` line. Otherwise part of the front matter would be parsed as body text.

@@ -1,12 +1,11 @@
 //! Exports the grammar of lesson files and edits as JSON, for tools and as a quick reference.
 
-use lockscope_core::internal::Stored;
 use lockscope_core::judge::EventSpec;
 use lockscope_core::run::{LONGEST, MOST_CELLS, MOST_EDITS, MOST_NODES, MOST_STEP, event};
 use lockscope_core::search::MOST_WORK;
 use lockscope_core::sim::{
     LONGEST_LINE, MOST_AT_ONCE, MOST_EVENTS, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED,
-    MOST_STEPS, Outcome, RUN_BUDGET,
+    MOST_STEPS, Outcome, RUN_BUDGET, Stored,
 };
 use lockscope_core::systems::{
     COMMON, Example, Preset, RESOURCE_RULES, Registry, Rule, Rules, Setting, SettingKind, Settings,

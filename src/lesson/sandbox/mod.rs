@@ -19,7 +19,6 @@ pub use lesson_file::{LESSON_FILE_NAME, lesson_file};
 pub use pieces::{Job, PIECES, Piece, Step};
 pub use services::systems;
 pub use setup::{Client, LONGEST_STEP, MOST_CLIENTS, MOST_STEPS, Setup};
-#[doc(hidden)]
 pub use {
     data::data_words,
     examples::Example,

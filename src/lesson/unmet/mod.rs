@@ -4,10 +4,11 @@
 mod events;
 mod figures;
 
-use lockscope_core::internal::Check;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_narrate::{self as narrate, span};
+use lockscope_core::systems::Check;
+use lockscope_narrate as narrate;
+use lockscope_narrate::span;
 
 use super::assertion::{Assertion, AssertionForm};
 use super::assertion::{fault_count, pause_length};

@@ -1,10 +1,10 @@
 //! Who holds a lock, and who only thinks so.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{BeliefEnd, Grant, Interval, IntervalKind, LockId, Token};
 use lockscope_core::run::Run;
 use lockscope_core::run::why::is_presumed;
 use lockscope_core::sim::{EventId, Micros, ProcId, What};
+use lockscope_core::systems::Mechanism;
 
 use super::moment::Moment;
 use super::node::{Process, Request};

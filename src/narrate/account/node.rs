@@ -1,8 +1,8 @@
 //! What a node's own events say about it.
 
-use lockscope_core::internal::Activity;
 use lockscope_core::judge::{Ask, BeliefEnd, Section, ServerRole, SessionState, Testimony};
 use lockscope_core::sim::{CrashKind, Event, Halt, Micros, Outcome, What};
+use lockscope_core::systems::Activity;
 
 /// Where a process is in its life. A pause does not change that.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]

@@ -1,12 +1,13 @@
 //! Finds what keeps a client from going on: what it waits for, or was refused by.
 
-use lockscope_core::internal::{Mechanism, ProgramLine, Turn};
 use lockscope_core::judge::{
     Ask, Grant, Interval, IntervalKind, LockId, Reason, Seat, Stall, Testimony,
 };
 use lockscope_core::run::{NodeKind, why};
-use lockscope_core::sim::{EventId, Micros, MsgId, Outcome, ProcId, TaskState, What, World};
-use lockscope_core::systems::Locks;
+use lockscope_core::sim::{
+    EventId, Micros, MsgId, Outcome, ProcId, ProgramLine, TaskState, Turn, What, World,
+};
+use lockscope_core::systems::{Locks, Mechanism};
 
 use super::loss::between;
 use super::retention::Retention;

@@ -1,9 +1,9 @@
 //! Tells why a client does not go on: `Client B gets 0 of 5 votes. Client A's key refuses it on …`
 
-use lockscope_core::internal::{Mechanism, ProgramLine};
 use lockscope_core::judge::{Ask, Grant, Interval, Stall, Testimony, WaitFor};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Event, EventId, MsgId, ProcId, What};
+use lockscope_core::sim::{Event, EventId, MsgId, ProcId, ProgramLine, What};
+use lockscope_core::systems::Mechanism;
 
 use super::loss::between;
 use super::obstacle::{Obstacle, Waiter};

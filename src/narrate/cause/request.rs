@@ -1,10 +1,9 @@
 //! Finds the request behind an event at a server, and the program line behind that request.
 
-use lockscope_core::internal::{NO_ROW_KIND, ProgramLine, Turn, commits, turns};
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::{NodeKind, Run, event};
-use lockscope_core::sim::{EventId, MessageInfo, ProcId, What, statements};
-use lockscope_core::systems::Body;
+use lockscope_core::sim::{EventId, MessageInfo, ProcId, ProgramLine, Turn, What, statements};
+use lockscope_core::systems::{Body, NO_ROW_KIND};
 
 use super::loss::between;
 use crate::adversary::request_of;
@@ -25,7 +24,7 @@ pub fn request_behind(run: &Run, id: EventId, client: ProcId) -> Option<&Message
     let (record, event) = (&run.record, run.record.event(id));
     let is_own = |message: &&MessageInfo<Body>| message.from == client;
     // In a consensus group, an event's causes lead to heartbeats, and not to the request.
-    if let Some(commit) = commits(run).iter().find(|commit| commit.events.contains(&id)) {
+    if let Some(commit) = run.commits().iter().find(|commit| commit.events.contains(&id)) {
         return commit.request.map(|request| record.message(request)).filter(is_own);
     }
     // The client's requests that this node has sent or received so far, the latest first.
@@ -129,7 +128,7 @@ impl<'r> Narrator<'r> {
         client: ProcId,
         last: EventId,
     ) -> impl Iterator<Item = &'r Turn> + Clone + use<'r> {
-        let all = turns(self.run);
+        let all = self.run.turns();
         let begun = &all[..all.partition_point(|turn| turn.events.start <= last)];
         begun.iter().rev().filter(move |turn| turn.line.client == client)
     }
@@ -175,7 +174,7 @@ impl<'r> Narrator<'r> {
     /// The condition that a client evaluated between event `id`, where a reply arrives, and its
     /// next turn.
     pub(super) fn test_after(&self, id: EventId) -> Option<ProgramLine> {
-        let (all, client) = (turns(self.run), self.run.record.event(id).node);
+        let (all, client) = (self.run.turns(), self.run.record.event(id).node);
         let later = &all[all.partition_point(|turn| turn.events.start <= id)..];
         later.iter().find(|turn| turn.line.client == client)?.test
     }
@@ -206,7 +205,7 @@ impl<'r> Narrator<'r> {
         if !self.code(line).starts_with("EVAL") {
             return None;
         }
-        let runs = turns(self.run).iter().filter(|turn| turn.line == line);
+        let runs = self.run.turns().iter().filter(|turn| turn.line == line);
         let mut sent = runs.filter_map(|turn| turn.waiting).map(|waiting| waiting.verb);
         let asks = [Ask::Acquire, Ask::Renew, Ask::Release];
         Some(match sent.find_map(|verb| asks.into_iter().find(|ask| ask.kind() == verb)) {

@@ -1,9 +1,9 @@
 //! Traces a lock that is stored in a table back to the statement that wrote its row. No server
 //! tracks the holder of such a lock, so it has to be worked out from the table's history.
 
-use lockscope_core::internal::{NO_ROW_KIND, Turn};
 use lockscope_core::judge::{IntervalKind, OwnEvent, Testimony, WaitFor};
-use lockscope_core::sim::{EventId, ProcId, Set};
+use lockscope_core::sim::{EventId, ProcId, Set, Turn};
+use lockscope_core::systems::NO_ROW_KIND;
 
 use super::loss::between;
 use super::obstacle::{Obstacle, Waiter};

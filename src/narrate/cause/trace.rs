@@ -1,9 +1,9 @@
 //! Follows a result back: to the lock that was lost, and to the faults that made a client lose it.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Finding, Grant, IntervalKind, Section, Testimony, Work};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, sort_by_key};
+use lockscope_core::systems::Mechanism;
 
 use super::faults::{Strike, StrikeKind, without};
 use super::loss::{Loss, LossKind, between};

@@ -1,9 +1,9 @@
 //! How an attempt at a majority lock has gone, node by node.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Ask, LockId, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
+use lockscope_core::systems::Mechanism;
 
 use crate::narrator::Narrator;
 

@@ -1,11 +1,12 @@
 //! Tells a cause in the order of time: `Client A was paused for 12 s, and its lease expired after 10 s.`
 
-use lockscope_core::internal::{Mechanism, ProgramLine};
 use lockscope_core::judge::{Ask, IntervalKind, Testimony};
 use lockscope_core::run::event::is_overwrite;
 use lockscope_core::run::why::forgotten;
-use lockscope_core::sim::{CrashKind, EventId, MessageFault, Micros, MsgId, ProcId, Set, What};
-use lockscope_core::systems::AdminCommand;
+use lockscope_core::sim::{
+    CrashKind, EventId, MessageFault, Micros, MsgId, ProcId, ProgramLine, Set, What,
+};
+use lockscope_core::systems::{AdminCommand, Mechanism};
 
 use super::faults::{Strike, StrikeKind};
 use super::loss::{Loss, LossKind, between};

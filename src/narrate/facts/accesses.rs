@@ -1,9 +1,9 @@
 //! The reads and writes that have reached the storage, and what became of them.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{CellId, Finding, Operation, Rejection, Section, Testimony, Token};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::systems::Check;
 
 /// What a client asks of the storage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

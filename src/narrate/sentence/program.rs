@@ -1,16 +1,17 @@
 //! Sentences for a program that starts, works, sleeps, ends or reaches a limit of the run.
 
-use lockscope_core::internal::{Overflow, Stored, overflow};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, ProcId, What};
+use lockscope_core::sim::{
+    Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Overflow, ProcId, Stored, What,
+};
 
 use crate::format::{quoted, span, thousands};
 use crate::narrator::Narrator;
 
 /// A clause that names the limit, if the run has ended because it stores or scans too much.
 pub fn overflowed(run: &Run) -> Option<String> {
-    let Overflow::Stored(stored, most) = overflow(run)? else {
+    let Overflow::Stored(stored, most) = run.overflow()? else {
         return Some("the programs scanned more rows or znodes than one run allows".into());
     };
     let what = match stored {

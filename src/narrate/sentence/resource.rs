@@ -1,10 +1,10 @@
 //! Sentences for reads, writes and claims, and for the resource that accepts or rejects them.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{
     BeliefEnd, Interval, IntervalKind, Operation, Rejection, Testimony, Token, Unmet,
 };
 use lockscope_core::sim::{EventId, Outcome};
+use lockscope_core::systems::Check;
 
 use super::client::UNKNOWN;
 use crate::format::named_token;

@@ -1,11 +1,11 @@
 //! Sentences for the lock service: grants, renewals, expiries and releases.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     BeliefEnd, Grant, IntervalKind, LockId, Mode, Testimony, Token, TruthEnd,
 };
 use lockscope_core::run::{NodeKind, event, why};
 use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::systems::Mechanism;
 
 use crate::format::{moment, ordinal, span};
 use crate::narrator::Narrator;

@@ -1,16 +1,17 @@
 //! Finds what leads from an attack to its result. A clue blames a line only if that line is on the
 //! chain of the verdict's cause. Without such a chain, the report only tells what happened.
 
-use lockscope_core::internal::{ProgramLine, turns};
 use lockscope_core::judge::{Ask, Finding, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Outcome, ProcId, Set, Table};
+use lockscope_core::sim::{EventId, Outcome, ProcId, ProgramLine, Set, Table};
 use lockscope_editor::{MarkKind, compares_number_with_string, mentions};
 use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::adversary::capital;
 use lockscope_narrate::facts::RunFacts;
-use lockscope_narrate::{Explanation, missed_release, program_line, why_unfinished};
-use lockscope_narrate::{Harm, Ledger, Loss, LossKind, amount, losses_behind, span};
+use lockscope_narrate::{
+    Explanation, Harm, Ledger, Loss, LossKind, amount, losses_behind, missed_release, program_line,
+    span, why_unfinished,
+};
 
 use super::scene::Scene;
 
@@ -238,7 +239,7 @@ impl Scene<'_> {
     /// call. `None` if the task does neither.
     fn test_after(&self, answer: EventId) -> Option<(ProgramLine, Option<ProgramLine>)> {
         let call = program_line(self.run, answer)?;
-        let next = turns(self.run).iter().find(|turn| {
+        let next = self.run.turns().iter().find(|turn| {
             (turn.line.client, turn.line.task) == (call.client, call.task)
                 && turn.events.start > answer
                 && (turn.test.is_some() || turn.waiting.is_some())

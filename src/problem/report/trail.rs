@@ -1,9 +1,9 @@
 //! Tells what each line did to the data, in the order of time. That shows a cause for which no clue
 //! looks, such as a decision on an old row, or a retry of a change that had arrived.
 
-use lockscope_core::internal::NO_ROW_KIND;
 use lockscope_core::judge::{Ask, OwnEvent, Testimony};
 use lockscope_core::sim::{Event, EventId, Outcome, ProcId, Set, Table, What};
+use lockscope_core::systems::NO_ROW_KIND;
 use lockscope_editor::mentions;
 use lockscope_narrate::adversary::{and, capital};
 use lockscope_narrate::{Loss, LossKind, amount, request_behind, span};

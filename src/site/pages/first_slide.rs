@@ -2,7 +2,6 @@
 
 use lockscope_diagram::{Element, still_svg, uncovered};
 use lockscope_lesson::Lesson;
-use lockscope_narrate::StoryTerms;
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
 use lockscope_state::model::View;
 use lockscope_state::race::OpenRace;
@@ -19,15 +18,8 @@ const PREVIEW_MARGIN: i32 = 20;
 
 /// `None` if the lesson opens with a race, or cannot run.
 pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
-    first_slide_with_terms(lesson, &StoryTerms::default())
-}
-
-pub(crate) fn first_slide_with_terms<'l>(
-    lesson: &'l Lesson,
-    terms: &StoryTerms,
-) -> Option<Opening<'l>> {
     let place = Destination::default();
-    let state = State::open_with_terms(lesson.clone(), terms.clone().shared(), &place).ok();
+    let state = State::open(lesson.clone(), &place).ok();
     let state = state.filter(|_| !OpenRace::is_meant(lesson, &place))?;
     let has_intro =
         state.story.script.position(Content::Intro).is_none() && lesson.report.is_none();

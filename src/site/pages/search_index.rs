@@ -172,7 +172,12 @@ fn passages(lesson: &Lesson) -> Vec<Passage> {
     all.extend(lesson.debate.iter().enumerate().map(|(index, point)| {
         Passage::new(&point.title, slide(Content::Point(index)), [point.claim.clone()])
     }));
-    let summary = lesson.ask.iter().chain([&lesson.say]).cloned().chain(prose(&lesson.remember));
+    let summary = lesson
+        .ask
+        .iter()
+        .chain([&lesson.say])
+        .cloned()
+        .chain(prose(&Vec::from(lesson.remember.clone())));
     all.push(Passage::new(SUMMARY, slide(Content::End), summary));
     all.extend(lesson.evidence.iter().map(|source| {
         let words = [source.says.clone(), source.place.clone()];

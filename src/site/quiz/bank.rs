@@ -246,8 +246,9 @@ impl Bank {
             mean(self.templates.iter().map(|all| mean(all.iter().map(of_instance))))
         };
         let order = |instance: &Instance| {
-            Lesson { predictions: vec![instance.prediction.clone()], ..empty_round() }
-                .answer_order(0)
+            let mut round = empty_round();
+            round.predictions = vec![instance.prediction.clone()];
+            round.answer_order(0)
         };
         let at_place = |place: usize| {
             score(&|instance| order(instance).into_iter().skip(place).take(1).collect())

@@ -59,14 +59,13 @@ pub fn empty_round() -> Lesson {
         typed: false,
         clients: Table::new(),
     };
-    Lesson {
-        id: QUIZ.into(),
-        title: strings::quiz::QUIZ.into(),
-        hook: HOOK.into(),
-        say: SAY.into(),
-        picture: PictureKind::Cluster,
-        ..Lesson::of_scenario(scenario)
-    }
+    let mut round = Lesson::of_scenario(scenario);
+    round.id = QUIZ.into();
+    round.title = strings::quiz::QUIZ.into();
+    round.hook = HOOK.into();
+    round.say = SAY.into();
+    round.picture = PictureKind::Cluster;
+    round
 }
 
 /// The newest edition of the lesson that a text names.
@@ -120,22 +119,7 @@ fn lessons_scene(template: &Template, lesson: &Lesson) -> Result<Variant, Mistak
         (scenario.cells, scenario.resources) = (Table::new(), Table::new());
         (scenario.tables, scenario.rows) = (template.tables.clone(), template.rows.clone());
     }
-    Ok(Variant {
-        system: Some(scenario.system),
-        locks: scenario.locks,
-        resources: scenario.resources,
-        tables: scenario.tables,
-        settings: scenario.settings,
-        clients: scenario.clients,
-        cells: scenario.cells,
-        currency: scenario.currency,
-        labels: scenario.labels,
-        invariant: scenario.invariant,
-        final_condition: scenario.final_condition,
-        rows: scenario.rows,
-        gateway: scenario.gateway,
-        ..Variant::plain("", String::new())
-    })
+    Ok(Variant::of_scenario(scenario))
 }
 
 fn source(text: String) -> SourceText {
@@ -167,11 +151,9 @@ impl Maker<'_> {
     fn instance(&self, scene: &Variant) -> Result<Instance, Mistake> {
         let Maker { template, numbers, .. } = self;
         let id = numbers.instance_id(template);
-        let asked = self.simulate(
-            Variant { name: id.clone(), title: self.title()?, ..scene.clone() },
-            &template.change(),
-            &template.id,
-        )?;
+        let mut variant = scene.clone();
+        (variant.name, variant.title) = (id.clone(), self.title()?);
+        let asked = self.simulate(variant, &template.change(), &template.id)?;
         for claim in template.expect.iter().chain(&template.harm) {
             if let Some(actual) = self.objection(claim, &asked.run)? {
                 return Err(Mistake::of(claim, format!("this assertion fails: {actual}")));
@@ -272,10 +254,8 @@ impl Maker<'_> {
                     );
                 }
                 (Some(harm), None, Some(change)) => {
-                    let variant = Variant {
-                        name: changed_variant(&asked.variant.name),
-                        ..asked.variant.clone()
-                    };
+                    let mut variant = asked.variant.clone();
+                    variant.name = changed_variant(&variant.name);
                     let changed = self.simulate(variant, change, &choice.text)?;
                     let is_prevented = self.objection(harm, &changed.run)?.is_some();
                     right.extend(
@@ -356,7 +336,7 @@ impl Maker<'_> {
                 Some(self.numbers.fill(start)?);
         }
         variant.edits.extend(self.lines(&change.edits)?.into_iter().map(source));
-        let round = Lesson { variants: vec![variant.clone()], ..empty_round() };
+        let round = empty_round().with_only(vec![variant.clone()]);
         let compiled = round.compile(&variant.name, &[]).map_err(|errors| {
             let messages = errors
                 .iter()

@@ -15,7 +15,8 @@ pub fn stage_of(problem: &Problem, programs: &[String], run: Option<&ShownRun>) 
     let scenario = problem.scenario(programs, run.map_or(0, |run| run.data_set));
     // The sequence diagram keeps the whole attack in sight, beside the report that tells it.
     let picture = if run.is_some() { PictureKind::History } else { PictureKind::Cluster };
-    let mut lesson = Lesson { picture, ..Lesson::of_scenario(scenario) };
+    let mut lesson = Lesson::of_scenario(scenario);
+    lesson.picture = picture;
     let edit = |text: &String| SourceText { text: text.clone(), ..SourceText::default() };
     lesson.variants[0].edits = run.iter().flat_map(|run| &run.edits).map(edit).collect();
     let open = |lesson| State::open(lesson, &Destination::default()).ok();

@@ -22,3 +22,5 @@ pub fn numbered_run(number: usize, name: &str) -> String {
 pub fn with_wakeups(verdict: &str, count: u64) -> String {
     format!("{verdict}, {count} notification{}", if count == 1 { "" } else { "s" })
 }
+
+pub const WATCH_THIS_RUN: &str = "Watch this run";

@@ -6,7 +6,6 @@ pub const ROWS_BELOW: &str = "↓ Newer rows";
 pub const AT_START: &str = "The run has not started yet.";
 pub const ONE_EVENT_BACK: &str = "One event back";
 pub const VERDICT_DETAILS: &str = "The verdict in full";
-#[doc(hidden)]
 pub const VERDICT_QUOTATIONS: &str = "The lines of the log that the verdict rests on";
 pub const SELECTED: &str = "selected";
 pub const DIAGRAM: &str = "Diagram";

@@ -7,11 +7,6 @@ pub fn edition(edition: u32) -> String {
     format!("Edition {edition}")
 }
 
-/// Unused by the page. It is kept for compatibility with the released API.
-pub fn edition_shown(edition: u32) -> String {
-    format!("This is edition {edition} of the lesson.")
-}
-
 pub fn no_edition(title: &str, wanted: u32, newest: u32) -> String {
     format!(
         "This link needs edition {wanted} of “{title}”, which this site does not have. Edition \

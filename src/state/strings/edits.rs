@@ -123,3 +123,6 @@ pub fn seed_is(seed: u64) -> String {
 pub fn switched(title: &str, on: bool) -> String {
     format!("{title}: {}.", if on { "on" } else { "off" })
 }
+
+pub const FIND_SHORTEST_PAUSE: &str = "Find the shortest pause that corrupts";
+pub const FIND: &str = "Find the shortest length that corrupts";

@@ -35,31 +35,17 @@ pub const CLAIM_BY_CLAIM: &str = "The debate, claim by claim";
 pub const SOURCES: &str = "Sources";
 /// The name of *Partition* where the picture has the partitions of a log.
 pub const CUT_NETWORK: &str = "Cut network";
-#[doc(hidden)]
 pub const MORE_OF_LESSON: &str = "More on this lesson";
-#[doc(hidden)]
 pub const TRY_EXERCISE: &str = "Try the exercise";
-#[doc(hidden)]
 pub const LESSON_FINISHED: &str = "Finished";
-#[doc(hidden)]
 pub const GOAL_AND_RULES: &str = "Goal and rules";
-#[doc(hidden)]
 pub const SAVE_THIS_RUN: &str = "Save this run";
-#[doc(hidden)]
 pub const OWN_FAULT: &str = "Or choose another fault";
-#[doc(hidden)]
 pub const SEARCH_SETTINGS: &str = "Which faults the search tries";
-#[doc(hidden)]
 pub const PRESS_AN_ENTRY: &str = "Press an entry to ask why.";
-#[doc(hidden)]
 pub const CHANGE_A_SETTING: &str = "Change a setting below, and play the run.";
-#[doc(hidden)]
 pub const MORE_OPTIONS: &str = "More options";
-#[doc(hidden)]
 pub const ABOUT_SWEEP: &str = "Each point repeats this run, with its fixes, at random timings.";
-#[doc(hidden)]
 pub const ABOUT_SANDBOX: &str = "Change the program, play it, and add faults to see what breaks.";
-#[doc(hidden)]
 pub const HIDE_TOOLS: &str = "Hide these tools";
-#[doc(hidden)]
 pub const KIND_OF_FAULT: &str = "Kind of fault";

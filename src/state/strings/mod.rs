@@ -33,18 +33,14 @@ pub mod problem;
 mod program;
 pub mod quiz;
 mod race;
-mod released;
 mod sandbox;
 mod saved_work;
 mod selection;
 mod settings;
-#[doc(hidden)]
 pub mod share;
 mod story;
 mod sweep;
 mod tasks;
-mod threshold;
-#[doc(hidden)]
 pub mod timing;
 mod why;
 pub mod work_file;
@@ -77,8 +73,6 @@ pub use playback::*;
 pub use prediction::*;
 pub use program::*;
 pub use race::*;
-#[allow(deprecated)]
-pub use released::*;
 pub use sandbox::*;
 pub use saved_work::*;
 pub use selection::*;
@@ -86,6 +80,5 @@ pub use settings::*;
 pub use story::*;
 pub use sweep::*;
 pub use tasks::*;
-pub use threshold::*;
 pub use why::*;
 pub use workbench::*;

@@ -2,15 +2,10 @@
 
 use lockscope_problem::Problem;
 
-#[allow(deprecated)]
-pub use super::released::{NOT_KEPT, UNDO_MY_FAULTS, mend_first};
-
 pub const LADDER: &str = "Problems";
 pub const THE_PROBLEM: &str = "The problem";
 pub const WRITE_IT: &str = "Write this lock";
 pub const COPY_LINK: &str = "Copy a link to my program";
-#[deprecated(note = "the page no longer shows this text")]
-pub const COPY_RUN_LINK: &str = "Copy a link to this run";
 pub const COPY_BY_HAND: &str = "The browser refused to copy. Copy this link:";
 pub const TO_MODEL_ANSWER: &str = "Next: Model answer";
 /// The last entry in the list of problems.
@@ -21,7 +16,6 @@ pub const LINK_CUT_OFF: &str = "The link is cut off or changed, so its program m
 
 pub const GOAL: &str = "Goal";
 pub const WORLD: &str = "What you have";
-#[doc(hidden)]
 pub const DATA_SETS: &str = "Data sets";
 pub const FAULTS: &str = "What the adversary may do";
 pub const START_AGAIN: &str = "Start again";

@@ -27,9 +27,10 @@ pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<(Lesson, String), St
     let newest = packed(id, id).await?;
     // The build does not list editions that somebody added to the site by hand.
     if wanted < newest.0.edition
-        && let Ok((lesson, text)) = packed(id, &earlier).await
+        && let Ok((mut lesson, text)) = packed(id, &earlier).await
     {
-        return Ok((Lesson { newest_edition: Some(newest.0.edition), ..lesson }, text));
+        lesson.newest_edition = Some(newest.0.edition);
+        return Ok((lesson, text));
     }
     Ok(newest)
 }
@@ -37,8 +38,8 @@ pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<(Lesson, String), St
 async fn packed(id: &str, stem: &str) -> Result<(Lesson, String), String> {
     let text = text_of(site::fetch_lesson(stem)).await;
     let text = text.map_err(|why| strings::not_loaded(&strings::lesson(id), &why))?;
-    let lesson =
-        lesson::unpack(&text).map_err(|why| strings::not_readable(&strings::lesson(id), &why))?;
+    let lesson = lesson::unpack_without_terms(&text)
+        .map_err(|why| strings::not_readable(&strings::lesson(id), &why))?;
     Ok((lesson, text))
 }
 

@@ -218,16 +218,16 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let (mut lesson, packed, file) = load(id, place).await?;
     lessons::load_systems(&lesson).await.map_err(Failure::Broken)?;
     let terms = load_story_terms(&packed).await;
-    let terms = terms.map_err(|_| Failure::Broken(strings::SYSTEM_NOT_LOADED.into()))?;
+    lesson.story_terms = terms.map_err(|_| Failure::Broken(strings::SYSTEM_NOT_LOADED.into()))?;
     tab_memory::follow_path(&mut lesson);
     if OpenRace::is_meant(&lesson, place) {
         return Ok((chunk().await?.race_page)(&lesson, place));
     }
     let title = lesson.title.clone();
     let needs_workbench = place.needs_workbench() || id == SANDBOX;
-    let open = if needs_workbench { chunk().await?.open } else { State::open_story_with_terms };
-    let mut state = open(lesson, terms, place)
-        .map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
+    let open = if needs_workbench { chunk().await?.open } else { State::open_without_workbench };
+    let mut state =
+        open(lesson, place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     state.own_file = file.map(Rc::new);
     if let Some(picture) = Shown::in_route(&site::route()) {
         state = state.with_picture(picture);

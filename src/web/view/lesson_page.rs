@@ -1,8 +1,8 @@
 //! The lesson page: owns the state and fills the frame. Cases and the sandbox use it too.
 
 use lockscope_cluster::fix;
-use lockscope_core::internal::Check;
 use lockscope_core::run::parse_edit;
+use lockscope_core::systems::Check;
 use lockscope_lesson::Defence;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, PresentAction};

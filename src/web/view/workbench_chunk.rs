@@ -9,7 +9,7 @@ use std::pin::Pin;
 use lockscope_lesson::Lesson;
 use lockscope_state::action::PageAction;
 use lockscope_state::model::Number;
-use lockscope_state::{Action, Destination, State, Terms};
+use lockscope_state::{Action, Destination, State};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Element;
 use yew::prelude::*;
@@ -29,7 +29,7 @@ pub type Opening = Pin<Box<dyn Future<Output = Result<Html, String>>>>;
 
 /// The entry points of the chunk. `workbench_entries.rs` fills them in.
 pub struct WorkbenchChunk {
-    pub(super) open: fn(Lesson, Terms, &Destination) -> Result<State, String>,
+    pub(super) open: fn(Lesson, &Destination) -> Result<State, String>,
     pub(super) after: Reducer,
     pub(super) race_page: fn(&Lesson, &Destination) -> Html,
     /// Opens a page that is no lesson. It gets the page's kind and its id.

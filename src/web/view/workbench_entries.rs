@@ -32,9 +32,7 @@ use crate::browser::dispatch::{Shared, StateProps};
 
 /// The chunk.
 pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
-    open: |lesson, terms, place| {
-        Ok(or_example(homework::exercise::open_lesson(lesson, terms, place)?, place))
-    },
+    open: |lesson, place| Ok(or_example(homework::exercise::open_lesson(lesson, place)?, place)),
     after: State::after,
     race_page,
     other_page: |kind, id| match kind {

@@ -1,8 +1,8 @@
 //! The adversary checks the claims of the advisor's guarantee statements.
 
-use lockscope::documents::tools::{Advisor, Claim};
-use lockscope::lesson::Lesson;
 use lockscope_adversary::{Allowance, Brief, Search, Target, without_faults};
+use lockscope_lesson::Lesson;
+use lockscope_site::pages::tools::{Advisor, Claim};
 
 use super::checks::searched;
 use crate::support::{designs, lessons};

@@ -1,7 +1,7 @@
 //! A program's own flaw comes before the limits of every lease, and an outage is no secret.
 
-use lockscope::narrate::adversary as words;
 use lockscope_adversary::{Cause, Kind, NamedGoal, Search};
+use lockscope_narrate::adversary as words;
 use lockscope_state::adversary::worst_first;
 
 use super::checks::{brief, searched};
@@ -214,7 +214,7 @@ fn a_renewal_between_two_lines_cannot_make_up_for_a_long_pause() {
 fn a_pass_tells_of_a_write_that_is_lost_without_any_fault() {
     let program = "BEGIN ISOLATION LEVEL REPEATABLE READ; UPDATE t SET n = n + 1; work 1s; COMMIT";
     let case = crate::support::counters("postgres", program, "500ms").table("t", "n").row("t", &[]);
-    let verdict = lockscope::narrate::headline(&case.run()).rest;
+    let verdict = lockscope_narrate::headline(&case.run()).rest;
     assert!(verdict.contains("because the row has changed since the snapshot"), "{verdict}");
     let answer = words::answer(&searched(&brief(&case, "late-start", 1, "harm")));
     assert!(

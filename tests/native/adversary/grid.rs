@@ -1,9 +1,9 @@
 //! The plain grid: a fault at every moment and with every length. It shares no code with the
 //! adversary.
 
-use lockscope::run::{Compiled, EditNumber, NodeKind, Run, Scenario, compile};
-use lockscope::sim::Micros;
-use lockscope::systems::Registry;
+use lockscope_core::run::{Compiled, EditNumber, NodeKind, Run, Scenario, compile};
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::Registry;
 
 /// The distance of moments and of lengths, and the longest fault, in milliseconds.
 #[derive(Clone, Copy)]

@@ -1,9 +1,9 @@
 //! The replay of each attack shows the harm that the attack claims.
 
-use lockscope::judge::Stall;
-use lockscope::narrate::headline;
-use lockscope::run::Run;
-use lockscope::sim::Table;
+use lockscope_core::judge::Stall;
+use lockscope_core::run::Run;
+use lockscope_core::sim::Table;
+use lockscope_narrate::headline;
 
 use super::checks::{brief, searched};
 use crate::support::{Case, Draws, counters, replay_hint, replaying, seeds, usual_or_full};

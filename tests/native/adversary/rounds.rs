@@ -1,7 +1,7 @@
 //! A flaw can lie in one round of a long loop, and more kinds of fault must not hide it.
 
-use lockscope::narrate::adversary as words;
 use lockscope_adversary::{Allowance, BUDGET, Brief, Search, Target};
+use lockscope_narrate::adversary as words;
 
 use super::planting::first_attack;
 use crate::support::{Case, Draws, seeds};

@@ -2,8 +2,8 @@
 
 use std::ops::ControlFlow;
 
-use lockscope::narrate::adversary as words;
 use lockscope_adversary::{Attacker, Brief, Kind, Search, search_on_all_cores};
+use lockscope_narrate::adversary as words;
 
 use super::checks::{brief, searched};
 use crate::support::Case;
@@ -48,7 +48,7 @@ fn an_attack_has_the_verdict_of_its_run() {
         let run = search.run_of(&search.attacks[0]).unwrap();
         let said = words::outcome(&run, &search.attacks[0]);
         assert!(said.starts_with(outcome), "{said}");
-        assert!(outcome.starts_with(&lockscope::narrate::headline(&run).word));
+        assert!(outcome.starts_with(&lockscope_narrate::headline(&run).word));
     }
 }
 

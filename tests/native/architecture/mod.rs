@@ -6,7 +6,7 @@ mod source;
 use std::fs;
 use std::path::Path;
 
-use lockscope::systems::{Registry, Settings};
+use lockscope_core::systems::{Registry, Settings};
 use source::{files, sources};
 
 /// The parts of a package from the bottom up. A part may use only the parts before it.
@@ -18,7 +18,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "src/cluster",
-        "program tiers partition traffic waiting_cost row_fault hand offer tempo fix scene markup shapes remarks status caption conclusion cluster released lib",
+        "program tiers partition traffic waiting_cost row_fault hand offer tempo fix scene markup shapes remarks status caption conclusion cluster lib",
     ),
     ("src/web", "browser view lib"),
 ];
@@ -33,9 +33,7 @@ fn packages() -> Vec<(String, String)> {
 #[test]
 fn no_files_import_each_other_in_a_circle() {
     let folders = packages().into_iter().map(|(folder, _)| folder);
-    for folder in
-        folders.chain(["xtask/src", "xtask/api/src", "xtask/release/src"].map(String::from))
-    {
+    for folder in folders.chain(["xtask/src", "xtask/release/src"].map(String::from)) {
         let mut sources = sources(&folder);
         // A program and its library are two crates.
         if sources.iter().any(|source| source.file.ends_with("/lib.rs")) {
@@ -104,10 +102,8 @@ fn the_core_has_no_float_no_wall_clock_and_no_hash_order() {
 
 #[test]
 fn only_its_own_folders_name_a_system() {
-    // Links abbreviate some settings, and that list can only grow. The library has released the
-    // paths of some systems.
-    let own =
-        ["src/core/systems/", "src/conformance/", "src/core/run/edit_codec.rs", "src/released.rs"];
+    // Links abbreviate some settings, and that list can only grow.
+    let own = ["src/core/systems/", "src/conformance/", "src/core/run/edit_codec.rs"];
     let mut found = Vec::new();
     for source in sources_outside(&own) {
         for name in Registry::standard().iter().map(|system| system.name()) {
@@ -210,9 +206,7 @@ fn only_the_sites_storage_reaches_the_browsers() {
 
 #[test]
 fn token_order_and_the_storages_check_are_asked_by_type() {
-    for source in
-        sources_outside(&["src/core/systems/", "src/core/search/exhaustive.rs", "src/released.rs"])
-    {
+    for source in sources_outside(&["src/core/systems/", "src/core/search/exhaustive.rs"]) {
         assert_eq!(source.mentions(&["is_unordered", "UNORDERED"]), None, "{}", source.file);
         let has_key = source.strings.iter().any(|text| text == "resource.check");
         assert!(!has_key, "{}: ask `Run::check_at`", source.file);

@@ -3,10 +3,10 @@
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use lockscope::run::event;
-use lockscope::sim::EventId;
-use lockscope::ui::state::State;
-use lockscope::ui::state::address::Route;
+use lockscope_core::run::event;
+use lockscope_core::sim::EventId;
+use lockscope_state::State;
+use lockscope_state::address::Route;
 
 use super::{RACE, SCENARIO, SMALL, lockscope};
 use crate::support::words;
@@ -453,7 +453,7 @@ fn a_link_leads_to_the_run_that_was_asked_for() {
         .strip_prefix("https://example.org/x/")
         .expect("the base stands in front");
     let Route::Lesson { place, .. } = Route::parse(fragment) else { panic!("{fragment}") };
-    let lesson = lockscope::lesson::read(Path::new(RACE)).expect("the race is there");
+    let lesson = lockscope_lesson::read(Path::new(RACE)).expect("the race is there");
     let state = State::open(lesson, &place).expect("it runs");
     assert_eq!(state.notices.notes, Vec::<String>::new());
     let ran = lockscope(&[&["run", RACE, "--format", "json"], &edits[..]].concat(), b"").out;

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use lockscope::lesson::read_for_page;
 use lockscope_homework::unpack;
+use lockscope_lesson::read_for_page;
 
 use super::{SCENARIO, SMALL, Said, file, lockscope};
 use crate::support::RELEASED;

@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::Path;
 
-use lockscope::documents::{Shell, teacher_page};
-use lockscope::lesson;
+use lockscope_lesson as lesson;
+use lockscope_site::pages::{Shell, teacher_page};
 
 use super::{SCENARIO, SMALL, check, file, lockscope};
 

@@ -66,7 +66,8 @@ fn a_lesson_with_a_harmless_mistake_passes_with_a_warning() {
 #[test]
 fn the_page_gets_a_long_rule_name_shortened() {
     let draft = draft_of_bytes("seat.md", edited(SEAT, RULE, &"é".repeat(1000)).as_bytes());
-    let names = Vec::from_iter(draft.story_terms().rules.values().cloned());
+    let terms = draft.runnable().unwrap().story_terms;
+    let names = Vec::from_iter(terms.get().unwrap().rules.values().cloned());
     assert_eq!(names, ["é".repeat(80) + "…"]);
 }
 

@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use lockscope::diagram::layout;
-use lockscope::lesson::{Assertion, Lesson};
-use lockscope::narrate::{Tone, headline, holders, log};
-use lockscope::sim::{EventId, Micros, MsgId, ProcId};
-use lockscope::ui::state::own_edits;
-use lockscope::ui::state::shown_run::ShownRun;
 use lockscope_cluster::{Act, Cluster, Moment, Options};
-use lockscope_narrate::{Ending, verdict_line};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
+use lockscope_diagram::layout;
+use lockscope_lesson::{Assertion, Lesson};
+use lockscope_narrate::{Tone, headline, holders, log, verdict_line};
+use lockscope_state::own_edits;
+use lockscope_state::shown_run::ShownRun;
 
 use super::support::{attribute, caption_at, cards_at, has, lacks, moment_at, tab, with_class};
 use crate::playground::learner::{SECOND_EDITION, parsed};
@@ -46,7 +45,7 @@ impl Screen {
 
     fn line(&self) -> (Tone, String) {
         let run = &self.0.run;
-        verdict_line(run, (Ending::of(run), &self.0.headline), EventId(self.0.finished), true)
+        verdict_line(run, &self.0.headline, EventId(self.0.finished), true)
     }
 }
 
@@ -283,7 +282,7 @@ fn the_sums_that_are_called_gone_add_up_to_what_is_missing() {
 
         let run = cluster.run();
         let last = EventId(run.record.events.len() as u32 - 1);
-        let (_, line) = verdict_line(run, (Ending::of(run), &headline(run)), last, true);
+        let (_, line) = verdict_line(run, &headline(run), last, true);
         // Each deposit has a bit of its own.
         match (missing / 10).count_ones() {
             0 => lacks(&line, "gone"),

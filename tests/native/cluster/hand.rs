@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lockscope::run::event;
-use lockscope::sim::Micros;
 use lockscope_cluster::{Act, Cluster, Moment, Options, Side};
+use lockscope_core::run::event;
+use lockscope_core::sim::Micros;
 
 use super::support::buttons;
 use crate::run::random_scripts::script;

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lockscope::judge::{Ask, Testimony};
-use lockscope::lesson::{Lesson, anchor};
-use lockscope::run::Run;
-use lockscope::sim::Micros;
 use lockscope_cluster::scene::Scene;
 use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
+use lockscope_lesson::{Lesson, anchor};
 
 use super::support::{has, lacks, text, with_class};
 use crate::run::random_scripts::script;

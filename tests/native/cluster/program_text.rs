@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use lockscope::diagram::{StoryLayout, layout_story};
-use lockscope::lesson::Lesson;
-use lockscope::run::{ClientSpec, Run};
-use lockscope::sim::Micros;
 use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::run::{ClientSpec, Run};
+use lockscope_core::sim::Micros;
+use lockscope_diagram::{StoryLayout, layout_story};
+use lockscope_lesson::Lesson;
 
 use crate::support::{Draws, cases, lessons};
 

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use lockscope::judge::{BeliefEnd, LockId, Testimony};
-use lockscope::lesson::anchor;
-use lockscope::run::{NodeKind, Run};
-use lockscope::sim::{Micros, ProcId, World};
-use lockscope::systems::{Fact, Locks, Piece};
 use lockscope_cluster::scene::{Belief, Scene, Server};
 use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::judge::{BeliefEnd, LockId, Testimony};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{Micros, ProcId, World};
+use lockscope_core::systems::{Fact, Locks, Piece};
+use lockscope_lesson::anchor;
 
 use super::support::{attribute, descendants, text};
 use crate::run::given::teller;
@@ -233,21 +233,6 @@ fn a_message_takes_long_enough_to_be_read_and_a_wait_runs_faster() {
     let waiting = Micros::from_secs(6);
     assert_eq!(tempo.fast_forward(waiting), Some(3));
     assert_eq!(tempo.after(waiting, 1000.0), Micros::from_secs(9));
-}
-
-#[test]
-#[expect(deprecated)]
-fn the_released_topology_still_places_every_node() {
-    let run = race().run();
-    let lanes = lockscope::diagram::layout(&run, &Default::default()).lanes;
-    let at = Micros::from_secs(6);
-    let last = Moment::at(&run, at).event.map(lockscope::sim::EventId);
-    let plan = lockscope::diagram::topology(&run, &lanes, &world_at(&run, at), last, 640);
-    assert_eq!(plan.spots.len(), run.names().nodes.len());
-    assert!(
-        plan.spots.iter().all(|spot| spot.area.right <= 640 && spot.area.bottom <= plan.height)
-    );
-    assert!(plan.spots.iter().any(|spot| spot.says == "waits"), "{:?}", plan.spots);
 }
 
 #[test]

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lockscope::narrate::log;
-use lockscope::sim::{EventId, Micros, ProcId};
 use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_narrate::log;
 
 use super::support::{caption_at, cards_at, has, lacks, tab, text, with_class};
 use crate::support::{Draws, counters, seeds, when};

@@ -2,12 +2,10 @@
 
 use std::rc::Rc;
 
-use lockscope::judge::Testimony;
-use lockscope::run::Run;
 use lockscope_cluster::{Cluster, Options};
-use lockscope_core::internal::present;
-use lockscope_lesson::{draft_of_bytes, pack_with_terms, parse, unpack};
-use lockscope_narrate::StoryTerms;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_lesson::{draft_of_bytes, pack, parse, unpack};
 
 use crate::support::{Draws, seeds};
 
@@ -22,11 +20,10 @@ const WRITE_SKEW: &str = include_str!("../../../lessons/31-write-skew.md");
 /// A variant's run with further edits, made as the page makes it.
 pub fn run_with_terms(file: &str, variant: &str, edits: &[String]) -> Run {
     let draft = draft_of_bytes("lesson.md", file.as_bytes());
-    let terms = draft.story_terms().clone();
-    let packed = pack_with_terms(&draft.published().expect("a lesson"), &terms);
-    let lesson = unpack(&packed).expect("the terms are skipped");
+    let packed = pack(&draft.published().expect("a lesson"));
+    let lesson = unpack(&packed).expect("a packed lesson");
     let run = Run::of(lesson.compile(variant, edits).expect("a run"));
-    present(&run, &StoryTerms::unpack(&packed).expect("the terms"));
+    lesson.story_terms.attach_to(&run);
     run
 }
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use lockscope::diagram::Element;
-use lockscope::run::Run;
-use lockscope::sim::Micros;
 use lockscope_cluster::{Act, Cluster, Moment, Options};
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
+use lockscope_diagram::Element;
 
 use crate::playground::learner::parsed;
 use crate::support::lines;

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use lockscope::run::Run;
-use lockscope::sim::Micros;
 use lockscope_cluster::Cluster;
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
 use lockscope_diagram::timing::{
     LabelPlaces, LabelSet, LiveRun, Options, Outcome, OutcomeKind, Room, TimeAxis,
 };

@@ -1,7 +1,7 @@
 //! The etcd replay detects wrong recordings and names what it does not model. The test of all
 //! recordings is in `redis.rs`.
 
-use lockscope::conformance::{Replayed, read, replay};
+use lockscope_conformance::{Replayed, read, replay};
 
 const EXPIRY: &str = include_str!("../../golden/etcd-3.4/lease_expiry.jsonl");
 const DEAD_WAITER: &str = include_str!("../../golden/etcd-3.4/lock_waiter_lease_expires.jsonl");

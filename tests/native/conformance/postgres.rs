@@ -1,7 +1,7 @@
 //! The PostgreSQL replay detects wrong recordings and names what it does not model. The test of all
 //! recordings is in `redis.rs`.
 
-use lockscope::conformance::{Replayed, read, replay, reply_text, run_shell};
+use lockscope_conformance::{Replayed, read, replay, reply_text, run_shell};
 use serde_json::{Value, json};
 
 const ADVISORY_TRY: &str = include_str!("../../golden/postgres-15/advisory_try.jsonl");

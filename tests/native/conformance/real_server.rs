@@ -1,8 +1,9 @@
 //! Tests of the commands that lessons suggest for a real server. Simulated servers must print the
 //! output that the lesson shows.
 
-use lockscope::conformance::run_shell;
-use lockscope::lesson::{self, Lesson};
+use lockscope_conformance::run_shell;
+use lockscope_lesson as lesson;
+use lockscope_lesson::Lesson;
 
 use crate::support::{cases, lessons, released_text};
 

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use lockscope::conformance::{read, replay};
+use lockscope_conformance::{read, replay};
 use serde_json::{Value, json};
 
 fn golden() -> Vec<PathBuf> {
@@ -30,7 +30,7 @@ fn lines(text: &str) -> Vec<Value> {
     text.lines().map(|line| serde_json::from_str(line).expect("it is JSON")).collect()
 }
 
-fn play(lines: &[Value]) -> lockscope::conformance::Replayed {
+fn play(lines: &[Value]) -> lockscope_conformance::Replayed {
     let text: Vec<String> = lines.iter().map(Value::to_string).collect();
     replay(&read(&text.join("\n")).expect("it has the form of a transcript"))
 }

@@ -1,7 +1,7 @@
 //! Tests of the ZooKeeper conformance runner. It must report unmodelled steps and detect
 //! mismatches.
 
-use lockscope::conformance::{Replayed, event_text, read, replay, reply_text, request_text};
+use lockscope_conformance::{Replayed, event_text, read, replay, reply_text, request_text};
 use serde_json::{Value, json};
 
 const ALONE: &str = "standalone, tickTime=500 minSessionTimeout=1000 maxSessionTimeout=10000";

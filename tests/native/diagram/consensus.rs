@@ -1,11 +1,11 @@
 //! Diagram tests for consensus systems: leader and followers, the lock queue, and many clients.
 
-use lockscope::diagram::{Layout, Mark, Picture, Primitive, Shape, header, layout, paths};
-use lockscope::judge::{ServerRole, SessionState, Testimony};
-use lockscope::narrate;
-use lockscope::run::{Run, compile, event};
-use lockscope::sim::{EventId, Micros, Set, What};
-use lockscope::systems::Registry;
+use lockscope_core::judge::{ServerRole, SessionState, Testimony};
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::sim::{EventId, Micros, Set, What};
+use lockscope_core::systems::Registry;
+use lockscope_diagram::{Layout, Mark, Picture, Primitive, Shape, header, layout, paths};
+use lockscope_narrate as narrate;
 
 use crate::support::Case;
 

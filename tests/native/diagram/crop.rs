@@ -1,11 +1,11 @@
 //! Tests of cropped still diagrams. A still shows the run up to its moment and nothing later.
 
-use lockscope::diagram::{
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros};
+use lockscope_diagram::{
     Element, Layout, Picture, Still, StoryLayout, layout, layout_story, still, still_svg,
 };
-use lockscope::lesson::anchor;
-use lockscope::run::Run;
-use lockscope::sim::{EventId, Micros};
+use lockscope_lesson::anchor;
 
 use crate::support::released;
 
@@ -93,7 +93,7 @@ fn what_counts_is_outlined_and_nothing_has_an_id() {
     let (run, picture) = race();
     let (accepted, at) = event(&run, "accept client-a");
     let arrow = picture.marks.iter().find_map(|m| match &m.shape {
-        lockscope::diagram::Shape::Message { .. } => Some(m.event),
+        lockscope_diagram::Shape::Message { .. } => Some(m.event),
         _ => None,
     });
     let elements = |highlight: Vec<EventId>| {

@@ -1,13 +1,13 @@
 //! Tests of the space-time diagram: marks match the run, time is ordered, and labels do not
 //! overlap.
 
-use lockscope::diagram::{
+use lockscope_core::run::{ClientSpec, Run, Scenario, compile};
+use lockscope_core::sim::{Micros, ProcId, Purpose, Table, keyed, up_to};
+use lockscope_core::systems::Registry;
+use lockscope_diagram::{
     Area, Fate, Layout, Mark, Picture, Scale, Shape, header, layout, paths, svg, timeline_signs,
 };
-use lockscope::narrate;
-use lockscope::run::{ClientSpec, Run, Scenario, compile};
-use lockscope::sim::{Micros, ProcId, Purpose, Table, keyed, up_to};
-use lockscope::systems::Registry;
+use lockscope_narrate as narrate;
 
 use crate::support::replay_hint;
 
@@ -482,7 +482,7 @@ fn clients_whose_names_begin_alike_or_are_the_same_are_told_apart() {
 
 #[test]
 fn a_picture_in_a_file_is_well_formed_whatever_a_label_holds() {
-    assert_eq!(lockscope::diagram::escape("a\u{fffe}<\u{1b}\u{ffff}b"), "a&lt;b");
+    assert_eq!(lockscope_diagram::escape("a\u{fffe}<\u{1b}\u{ffff}b"), "a&lt;b");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The sequence diagram uses a lesson's words, and folds the traffic that is not its subject.
 
-use lockscope::diagram::{Shape, StoryLayout, layout_story};
-use lockscope::run::Run;
+use lockscope_core::run::Run;
+use lockscope_diagram::{Shape, StoryLayout, layout_story};
 
 use crate::cluster::story_terms::run_with_terms;
 use crate::support::{cases, lessons};

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::diagram::{Fate, Mark, Picture, Shape, StoryLayout, layout_story};
-use lockscope::judge::{Testimony, TruthEnd};
-use lockscope::run::{NodeKind, Run};
-use lockscope::sim::{EventId, Micros, MsgId, ProcId};
-use lockscope_diagram::{StoryStop, StoryView, is_crowd, layout_story_view, story_steps};
+use lockscope_core::judge::{Testimony, TruthEnd};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
+use lockscope_diagram::{
+    Fate, Mark, Picture, Shape, StoryLayout, StoryStop, StoryView, is_crowd, layout_story,
+    layout_story_view, story_steps,
+};
 
 /// How far from its lifeline an arrow may end.
 const REACH: i32 = 8;

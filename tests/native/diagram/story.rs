@@ -1,12 +1,12 @@
 //! Tests of the story's picture: it fits its width, its words are readable, and it has the news.
 
-use lockscope::diagram::{
+use lockscope_core::run::{EditForm, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
+use lockscope_diagram::{
     Area, Layout, Mark, Picture, Primitive, Role, Shape, StoryLayout, layout, layout_story,
     question_mark,
 };
-use lockscope::lesson::anchor;
-use lockscope::run::{EditForm, Run};
-use lockscope::sim::{EventId, Micros, ProcId, What};
+use lockscope_lesson::anchor;
 
 use lockscope_diagram::{StoryView, layout_story_view};
 
@@ -353,7 +353,7 @@ fn the_recipe_can_be_read_from_the_rows() {
 
 #[test]
 fn a_request_that_another_overtakes_at_another_server_of_the_group_arrives_below_it() {
-    let lesson = lockscope::lesson::parse(include_str!("../../../lessons/12-zookeeper-recipe.md"));
+    let lesson = lockscope_lesson::parse(include_str!("../../../lessons/12-zookeeper-recipe.md"));
     let run = Run::of(lesson.unwrap().compile("gone", &[]).unwrap());
     let rows = [
         "B: exists lock-0",

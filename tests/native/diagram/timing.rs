@@ -3,14 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockscope::diagram::Element;
-use lockscope::judge::{BeliefEnd, Grant, LockId, Testimony, TruthEnd};
-use lockscope::narrate::{amount, headline};
-use lockscope::run::{NodeKind, Run};
-use lockscope::sim::{EventId, Micros, ProcId, What};
-use lockscope::systems::Registry;
+use lockscope_core::judge::{BeliefEnd, Grant, LockId, Testimony, TruthEnd};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
+use lockscope_core::systems::Registry;
+use lockscope_diagram::Element;
 use lockscope_diagram::timing::{self, LabelSet, Options, Outcome, OutcomeKind, TimeAxis};
-use lockscope_narrate::short_name;
+use lockscope_narrate::{amount, headline, short_name};
 
 use crate::run::random_scripts::script;
 use crate::support::{Draws, lessons, race, seeds, storage_checks_reads, usual_or_full};

@@ -1,7 +1,7 @@
 //! The timing diagram of a run that makes no progress shows who waits, for how long, and why.
 
-use lockscope::diagram::Element;
-use lockscope::run::Run;
+use lockscope_core::run::Run;
+use lockscope_diagram::Element;
 use lockscope_diagram::timing::whole_run;
 
 use crate::cluster::support::{attribute, descendants};

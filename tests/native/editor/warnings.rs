@@ -1,7 +1,7 @@
 //! The notes on programs that compile, and the mistakes that only follow from another.
 
-use lockscope::run::{ClientSpec, compile};
-use lockscope::systems::Registry;
+use lockscope_core::run::{ClientSpec, compile};
+use lockscope_core::systems::Registry;
 use lockscope_editor::{Dialect, Group, Mistake, Note, notes, remarks};
 
 use crate::support::Case;

@@ -1,10 +1,10 @@
 //! Grading runs each answer again, once.
 
 use expect_test::expect;
-use lockscope::lesson::SourceText;
 use lockscope_homework::{
     Assignment, Catalogue, Grade, Gradebook, Submission, Task, export, grade_exercise, unpack,
 };
+use lockscope_lesson::SourceText;
 use lockscope_problem::ProblemFile;
 
 use super::support::{

@@ -3,9 +3,9 @@
 use std::io::{Cursor, Write};
 use std::ops::ControlFlow;
 
-use lockscope::lesson::Level;
 use lockscope_adversary::search_on_all_cores;
 use lockscope_homework::{Assignment, Gradebook, HandedIn, Item, Submission, Task};
+use lockscope_lesson::Level;
 use lockscope_problem::ProblemFile;
 
 use crate::support::earlier;

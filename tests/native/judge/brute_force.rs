@@ -4,10 +4,10 @@
 //! how often each piece is in it, and the log says how often each was applied. Neither uses the
 //! judge.
 
-use lockscope::judge::Testimony;
-use lockscope::narrate::log;
-use lockscope::run::Run;
-use lockscope::sim::{EventId, ProcId};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, ProcId};
+use lockscope_narrate::log;
 
 use crate::support::{Case, Draws, seeds};
 

@@ -1,6 +1,6 @@
 //! What a verdict names as its cause, and what it says that it has checked.
 
-use lockscope::narrate::headline;
+use lockscope_narrate::headline;
 
 use crate::support::{Case, counters};
 
@@ -123,7 +123,7 @@ fn a_forgotten_entry_is_the_cause_of_the_whole_wait() {
 fn an_overwrite_is_no_deletion() {
     let case = two("redis", "SET lock 1 NX; work 3s", "1s", "SET lock 2; work 1s");
     says(&case, "Near miss", &["Client B overwrote Client A's lock with “SET lock 2” (line 1)."]);
-    assert!(!lockscope::narrate::log(&case.run()).contains("without being asked"));
+    assert!(!lockscope_narrate::log(&case.run()).contains("without being asked"));
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn a_deposit_that_counts_twice_is_told_with_its_sum() {
     assert!(!headline(&mails.run()).rest.contains('$'));
     let in_database =
         counters("postgres", "BEGIN; job deposit 1; read x; write x = x + 10; COMMIT", "2s");
-    let scenario = lockscope::run::Scenario {
+    let scenario = lockscope_core::run::Scenario {
         currency: Some("$".into()),
         invariant: None,
         ..in_database.scenario

@@ -1,9 +1,9 @@
 //! Tests of first rows, of conditions over cells and rows, and of assertions on the verdict.
 
-use lockscope::lesson::Assertion;
-use lockscope::narrate::headline;
-use lockscope::run::compile;
-use lockscope::systems::Registry;
+use lockscope_core::run::compile;
+use lockscope_core::systems::Registry;
+use lockscope_lesson::Assertion;
+use lockscope_narrate::headline;
 
 use crate::support::Case;
 

@@ -1,8 +1,8 @@
 //! Locks that a program builds from a key, a row or a queue, and declares with `locked`.
 
-use lockscope::judge::Testimony;
-use lockscope::narrate::headline;
-use lockscope::run::Run;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_narrate::headline;
 
 use crate::support::{Case, Draws, HAND_MADE, hand_made, random_faults, seeds, usual_or_full};
 

@@ -1,8 +1,8 @@
 //! Tests of liveness verdicts: deadlock, livelock, ignored refusals and orphaned locks.
 
-use lockscope::narrate::headline;
-use lockscope::run::Run;
-use lockscope::sim::Table;
+use lockscope_core::run::Run;
+use lockscope_core::sim::Table;
+use lockscope_narrate::headline;
 
 use crate::support::Case;
 

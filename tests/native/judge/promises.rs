@@ -4,11 +4,11 @@
 //! `CASES=50000 cargo test --release judge::promises -- --include-ignored` runs more. A failure prints the command that
 //! replays it. Add `SHOW=1` to that command to print the run's log.
 
-use lockscope::judge::{Finding, IntervalKind, Testimony, TruthEnd};
-use lockscope::run::{EditArgument, NodeKind, Run, compile};
-use lockscope::sim::{CrashKind, Micros, ProcId, What};
-use lockscope::systems::Registry;
-use lockscope::systems::redis::PROFILES;
+use lockscope_core::judge::{Finding, IntervalKind, Testimony, TruthEnd};
+use lockscope_core::run::{EditArgument, NodeKind, Run, compile};
+use lockscope_core::sim::{CrashKind, Micros, ProcId, What};
+use lockscope_core::systems::Registry;
+use lockscope_core::systems::redis::PROFILES;
 
 use crate::support::{Case, Draws, counters, replaying, seeds};
 
@@ -118,7 +118,7 @@ fn fault(draws: &mut Draws, servers: &[String], tame: bool) -> String {
 fn schedule(seed: u64, tame: bool) -> Case {
     let mut draws = Draws::new(seed);
     let mut case = setting(&mut draws);
-    let nodes = lockscope::run::node_ids(&case.scenario, &Registry::standard());
+    let nodes = lockscope_core::run::node_ids(&case.scenario, &Registry::standard());
     let servers: Vec<String> = nodes.into_iter().filter(|id| id.starts_with("redis-")).collect();
     for _ in 0..1 + draws.up_to(6) {
         let before = case.edits.len();
@@ -161,7 +161,7 @@ fn causes(run: &Run) -> Vec<Cause> {
             Some(Testimony::Evict(_)) => Some(Cause::Eviction),
             Some(Testimony::Lead(_)) => Some(Cause::FailOver),
             Some(Testimony::Free(grant, TruthEnd::Removed(by))) => {
-                let whose = lockscope::run::event::grantee(&run.record, *grant);
+                let whose = lockscope_core::run::event::grantee(&run.record, *grant);
                 (whose != Some(*by)).then_some(Cause::Foreign)
             }
             _ => None,
@@ -318,7 +318,7 @@ fn a_late_read_names_the_client_that_got_the_lock_meanwhile() {
         let late = "acquire; read x within 1s; release";
         let case = Case::new(&[("x", 0)]).client("client-a", "0s", late);
         let case = case.client("client-b", start, other).edits("delay client-a>resource#1 by 13s");
-        let said = lockscope::narrate::headline(&case.run()).rest;
+        let said = lockscope_narrate::headline(&case.run()).rest;
         assert!(said.contains(words), "{said}");
     }
 }

@@ -8,7 +8,7 @@ mod databases;
 mod leaders;
 mod queues;
 
-use lockscope::narrate::headline;
+use lockscope_narrate::headline;
 
 use crate::support::Case;
 

@@ -1,6 +1,6 @@
 //! Runs in which only a `begin` line can tell one unit of work from several.
 
-use lockscope::narrate::headline;
+use lockscope_narrate::headline;
 
 use crate::support::Case;
 use crate::support::postgres::database;

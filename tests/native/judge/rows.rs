@@ -1,6 +1,6 @@
 //! Tests of the verdict on rows: each harm, and the designs that avoid it.
 
-use lockscope::narrate::{headline, log};
+use lockscope_narrate::{headline, log};
 
 use crate::support::Case;
 

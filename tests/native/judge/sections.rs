@@ -1,9 +1,9 @@
 //! Tests of how the judge groups operations into sections. A task's reads count regardless of where
 //! its lock begins and ends. Two tasks of one client are separate workers.
 
-use lockscope::judge::{CellId, Testimony, Verdict};
-use lockscope::run::Run;
-use lockscope::sim::ProcId;
+use lockscope_core::judge::{CellId, Testimony, Verdict};
+use lockscope_core::run::Run;
+use lockscope_core::sim::ProcId;
 
 use crate::support::{Case, Draws, replaying, seeds};
 
@@ -43,8 +43,9 @@ fn a_condition_on_the_version_holds_for_what_was_read_before_the_lock() {
     let run = two(program).run();
     let v = &run.judgement.verdict;
     assert_eq!((harm(v), v.legit_rejected), ((0, 0), 0));
-    let count =
-        |kind| run.record.events.iter().filter(move |e| lockscope::run::event::kind(e) == kind);
+    let count = |kind| {
+        run.record.events.iter().filter(move |e| lockscope_core::run::event::kind(e) == kind)
+    };
     assert_eq!((count("accept").count(), count("reject").count()), (1, 1));
 }
 

@@ -1,7 +1,7 @@
 //! Tests of the judge on runs with known verdicts. Each run is a case that is easy to misjudge.
 
-use lockscope::judge::IntervalKind;
-use lockscope::run::{ResourceSpec, event};
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::run::{ResourceSpec, event};
 
 use crate::support::{self, Case, overlaps, race, seeds, transfer, when};
 
@@ -189,7 +189,9 @@ fn a_late_write_between_anothers_read_and_write_makes_its_corruption_inevitable(
     let run = race().edits("").with_pause("10500ms").run();
     let accepted = when(&run, "accept", "resource", 1);
     let found = run.judgement.findings.iter().find_map(|f| match f {
-        lockscope::judge::Finding::Corruption { event, culprit, .. } => Some((*event, *culprit)),
+        lockscope_core::judge::Finding::Corruption { event, culprit, .. } => {
+            Some((*event, *culprit))
+        }
         _ => None,
     });
     let (event, culprit) = found.expect("corruption");
@@ -199,7 +201,7 @@ fn a_late_write_between_anothers_read_and_write_makes_its_corruption_inevitable(
 }
 
 impl Case {
-    fn verdict_without_edits(mut self) -> lockscope::judge::Verdict {
+    fn verdict_without_edits(mut self) -> lockscope_core::judge::Verdict {
         self.edits.clear();
         self.verdict()
     }
@@ -326,7 +328,7 @@ fn a_task_that_stops_another_one_goes_on() {
         .task("client-a", "heartbeat", "loop; sleep 300ms; renew; end")
         .run();
     assert!(when(&run, "release", "client-a", 1).0 > 1_000_000);
-    let kinds = run.record.events.iter().map(lockscope::run::event::kind);
+    let kinds = run.record.events.iter().map(lockscope_core::run::event::kind);
     assert!(kinds.into_iter().all(|kind| kind != "limit"));
 }
 
@@ -407,7 +409,7 @@ fn figures_that_are_easily_miscounted() {
                    if n == 2 goto out; end; out:; if k < 2 goto again; write x = n";
     let run = Case::new(&[("x", 0)]).client("client-a", "0s", counted).run();
     let last = run.record.messages.last().expect("messages were sent");
-    assert_eq!(run.world_at(last.sent).locals(lockscope::sim::ProcId(0)), [5, 2]);
+    assert_eq!(run.world_at(last.sent).locals(lockscope_core::sim::ProcId(0)), [5, 2]);
 }
 
 #[test]

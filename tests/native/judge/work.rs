@@ -1,7 +1,7 @@
 //! Tests of pieces of work: their subjects, missed work, and what the verdict says about both.
 
-use lockscope::narrate::{headline, log};
-use lockscope::sim::{Expr, Scanner};
+use lockscope_core::sim::{Expr, Scanner};
+use lockscope_narrate::{headline, log};
 
 use crate::support::Case;
 

@@ -1,11 +1,11 @@
 //! Tests of lesson claims that span several runs. An assertion in a lesson file covers only one
 //! run.
 
-use lockscope::judge::Testimony;
-use lockscope::lesson::{Class, Lesson};
-use lockscope::run::{Run, compile, event};
-use lockscope::sim::Micros;
-use lockscope::systems::Registry;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::Registry;
+use lockscope_lesson::{Class, Lesson};
 
 use crate::support::{lessons, released};
 
@@ -22,7 +22,7 @@ fn run(lesson: &Lesson, variant: &str) -> Run {
 fn seen_by(run: &Run, id: &str) -> Vec<String> {
     let node = run.names().find(id).expect("the node is there");
     let own = run.record.events.iter().filter(|e| e.node == node);
-    let line = |event: &lockscope::sim::Event<Testimony>| {
+    let line = |event: &lockscope_core::sim::Event<Testimony>| {
         let message = event.message().map(|m| run.record.message(m));
         let message = message.map(|m| (m.body.name, m.body.token, m.from, m.to, m.number));
         let read = match event.note() {
@@ -126,13 +126,13 @@ fn of_ten_workers_who_insert_one_key_nine_are_refused() {
 #[test]
 fn the_command_in_the_words_of_the_lesson_on_redis_is_the_one_in_the_log() {
     let lesson = released("04-one-redis");
-    let log = lockscope::narrate::log(&run(&lesson, "base"));
+    let log = lockscope_narrate::log(&run(&lesson, "base"));
     for command in ["SET lock:cron 5352 NX PX 10000", "DEL lock:cron"] {
         assert!(log.contains(&format!("({command})")), "{command}: {log}");
         let said = lesson.beats.iter().any(|beat| format!("{beat:?}").contains(command));
         assert!(said, "{command}");
     }
-    let log = lockscope::narrate::log(&run(&lesson, "two-steps"));
+    let log = lockscope_narrate::log(&run(&lesson, "two-steps"));
     assert!(log.contains("(SETNX lock:cron 5352)"), "{log}");
 }
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::lesson::{Block, Lesson};
-use lockscope::ui::state::action::StoryAction;
-use lockscope::ui::state::progress::Progress;
-use lockscope::ui::state::script::{Content, Slide, plain_text};
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_lesson::{Block, Lesson};
+use lockscope_state::action::StoryAction;
+use lockscope_state::progress::Progress;
+use lockscope_state::script::{Content, Slide, plain_text};
+use lockscope_state::{Action, Destination, State};
 
 use crate::support::{RELEASED, cases, earlier, lessons, lessons_in};
 
@@ -28,7 +28,7 @@ fn every_lesson_is_a_short_story_with_an_action_and_an_answer_to_say() {
         assert!(story.iter().any(|part| part.deed.is_some()), "{id}");
         assert!(story.len() < lesson.beats.len(), "{id} needs `# Go deeper`");
         assert!((1..=3).contains(&lesson.predictions.len()), "{id}");
-        assert!(lesson.ask.is_some() && !lesson.remember.is_empty(), "{id}");
+        assert!(lesson.ask.is_some() && !lesson.remember.lines.is_empty(), "{id}");
         assert_eq!(lesson.recall.len(), 2, "{id}");
         assert!(!lesson.faults.is_empty() && !lesson.evidence.is_empty(), "{id}");
         for answer in lesson.predictions.iter().flat_map(|question| &question.answers) {
@@ -190,7 +190,7 @@ fn every_covered_key_is_a_topic_of_the_curriculum() {
 fn further_words(lesson: &Lesson, content: Content) -> usize {
     match content {
         Content::Card(card) => words(&lesson.cards[card].why),
-        Content::End => words(&lesson.say) + words(&plain_text(&lesson.remember)),
+        Content::End => words(&lesson.say) + words(&plain_text(&lesson.remember.lines)),
         _ => 0,
     }
 }

@@ -3,9 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use lockscope::judge::Testimony;
-use lockscope::lesson::{self, BASE, Lesson};
-use lockscope::run::Run;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_lesson as lesson;
+use lockscope_lesson::{BASE, Lesson};
 use serde_json::Value;
 
 use super::manual::examples;
@@ -269,7 +270,7 @@ fn a_label_renames_a_node_and_leaves_the_run_as_it_is() {
         .map(|line| lesson::parse(&examples()[0].replace(system, line)).expect("it is a lesson"))
         .map(|lesson| run(&lesson, BASE));
     assert_eq!(plain.hash(), renamed.hash());
-    assert!(lockscope::narrate::log(&renamed).contains("Chubby grants"));
+    assert!(lockscope_narrate::log(&renamed).contains("Chubby grants"));
     let said = altered(&[(system, &labelled("lock-servce"))]);
     assert!(matches!(said.as_slice(), [e] if e.contains("lock-service")), "{said:?}");
 }

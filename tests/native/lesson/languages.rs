@@ -1,6 +1,7 @@
 //! Lessons in Chinese and German: their own headings and units, and how their text is counted.
 
-use lockscope::lesson::{self, Block, Lesson};
+use lockscope_lesson as lesson;
+use lockscope_lesson::{Block, Lesson};
 
 const TEMPLATE: &str = include_str!("../../../src/cli/template/lesson.md");
 
@@ -49,8 +50,8 @@ fn own_headings_begin_the_same_sections_and_are_printed() {
     for headings in [["Merke", "Vertiefung"], ["要点", "Go deeper"], ["Remember", "深入"]] {
         let lesson = parsed(&file("甲", "10 s", headings));
         assert_eq!((lesson.story().len(), lesson.beats.len()), (4, 5), "{headings:?}");
-        let shell = lockscope::documents::Shell { style: "", icon: "", home: "" };
-        let page = lockscope::documents::lesson_page(&lesson, None, &shell);
+        let shell = lockscope_site::pages::Shell { style: "", icon: "", home: "" };
+        let page = lockscope_site::pages::lesson_page(&lesson, None, &shell);
         for heading in headings {
             assert!(page.contains(&format!("<h2>{heading}</h2>")), "{heading}");
             assert!(!page.contains(&format!("<strong>{heading}")), "{heading}");

@@ -5,7 +5,7 @@
 use std::fs;
 
 use expect_test::expect_file;
-use lockscope::lesson;
+use lockscope_lesson as lesson;
 use serde_json::Value;
 
 use super::manual_links::docs;

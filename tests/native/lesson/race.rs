@@ -1,12 +1,14 @@
 //! The race: its scoreboard against single runs, its file format and its links.
 
-use lockscope::documents::{html, scoreboard};
-use lockscope::lesson::{self, Assertion, Finish, Lesson, RaceSearch, Standings};
-use lockscope::run::Run;
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::main_button::MainEffect;
-use lockscope::ui::state::race::OpenRace;
-use lockscope::ui::state::{Destination, State};
+use lockscope_core::run::Run;
+use lockscope_documents::scoreboard;
+use lockscope_lesson as lesson;
+use lockscope_lesson::{Assertion, Finish, Lesson, RaceSearch, Standings};
+use lockscope_site::pages::html;
+use lockscope_state::address::Route;
+use lockscope_state::main_button::MainEffect;
+use lockscope_state::race::OpenRace;
+use lockscope_state::{Destination, State};
 
 use crate::support::{count, lines};
 

@@ -1,8 +1,9 @@
 //! Tests of the forms of a story: deeds, live numbers, sections, editions and shuffled answers.
 
-use lockscope::lesson::live::{self, LiveValue};
-use lockscope::lesson::{self, PictureKind};
-use lockscope::sim::Micros;
+use lockscope_core::sim::Micros;
+use lockscope_lesson as lesson;
+use lockscope_lesson::PictureKind;
+use lockscope_lesson::live::{self, LiveValue};
 
 use crate::support::{race, released};
 
@@ -60,7 +61,7 @@ fn a_story_has_its_deed_its_summary_and_its_deeper_parts() {
     assert_eq!((story.edition, story.story().len(), story.beats.len()), (2, 2, 3));
     assert_eq!(story.live_names(), ["lease.ttl", "pause"]);
     assert_eq!(story.beats[1].blocks[0].plain_text(), "A was paused for 12 s. Try all.");
-    assert_eq!(story.remember[0].plain_text(), "one two three");
+    assert_eq!(story.remember.lines[0].plain_text(), "one two three");
 }
 
 #[test]

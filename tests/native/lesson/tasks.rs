@@ -1,9 +1,9 @@
 //! Tests that a task accepts every true way to its goal, refuses cheats, and says what is missing.
 
 use expect_test::expect_file;
-use lockscope::lesson::Level::{self, Challenge, Help};
-use lockscope::lesson::{FIGURES, Lesson, SourceText, unmet};
-use lockscope::run::Run;
+use lockscope_core::run::Run;
+use lockscope_lesson::Level::{self, Challenge, Help};
+use lockscope_lesson::{FIGURES, Lesson, SourceText, unmet};
 
 use crate::support::{earlier, lessons, lines, race};
 

@@ -1,9 +1,9 @@
 //! A verdict names the cause of its harm.
 
-use lockscope::narrate::{Tone, headline, log};
-use lockscope::run::{NodeKind, Run, compile};
-use lockscope::sim::ProcId;
-use lockscope::systems::Registry;
+use lockscope_core::run::{NodeKind, Run, compile};
+use lockscope_core::sim::ProcId;
+use lockscope_core::systems::Registry;
+use lockscope_narrate::{Tone, headline, log};
 
 use crate::support::{Case, Draws, counters, replaying, seeds, usual_or_full};
 

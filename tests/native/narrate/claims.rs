@@ -1,10 +1,10 @@
 //! What a verdict says about who waits for whom, who holds the lock and when it becomes free agrees
 //! with the servers' facts. A claim about the future is checked by letting the run go on.
 
-use lockscope::narrate::headline;
-use lockscope::run::{NodeKind, Run};
-use lockscope::sim::{EventId, Micros, ProcId, Table, TaskState, World};
-use lockscope::systems::{Fact, Locks};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{EventId, Micros, ProcId, Table, TaskState, World};
+use lockscope_core::systems::{Fact, Locks};
+use lockscope_narrate::headline;
 
 use super::lock_designs::{LOCKS, two_clients};
 use super::planted_lines::planted_case;

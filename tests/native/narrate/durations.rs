@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::judge::{Ask, Testimony, TruthEnd};
-use lockscope::narrate::headline;
-use lockscope::run::Run;
-use lockscope::sim::{Event, Micros, ProcId, What};
+use lockscope_core::judge::{Ask, Testimony, TruthEnd};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Event, Micros, ProcId, What};
+use lockscope_narrate::headline;
 
 use crate::support::{Draws, HAND_MADE, hand_made, random_faults, replaying, seeds};
 

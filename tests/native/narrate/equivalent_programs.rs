@@ -1,7 +1,7 @@
 //! Programs that mean the same get the same headline, whatever faults strike them.
 
-use lockscope::judge::{Finding, IntervalKind};
-use lockscope::narrate::headline;
+use lockscope_core::judge::{Finding, IntervalKind};
+use lockscope_narrate::headline;
 
 use crate::support::{Case, Draws, seeds, usual_or_full};
 

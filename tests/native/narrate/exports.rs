@@ -1,7 +1,7 @@
 //! Tests of the exports: Markdown, Mermaid and JSON.
 
 use expect_test::expect_file;
-use lockscope::narrate;
+use lockscope_narrate as narrate;
 
 use super::sentences::{CASES, counter};
 use crate::support::{Case, race, random_case, seeds};

@@ -1,9 +1,9 @@
 //! Tests of the headline and the log. They must name the culprit, the number of occurrences, and
 //! the client's knowledge.
 
-use lockscope::lesson::Assertion;
-use lockscope::narrate;
-use lockscope::run::Run;
+use lockscope_core::run::Run;
+use lockscope_lesson::Assertion;
+use lockscope_narrate as narrate;
 
 use crate::support::{self, Case};
 

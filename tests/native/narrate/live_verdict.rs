@@ -1,10 +1,10 @@
 //! Tests of the verdict at a moment of a run.
 
-use lockscope::judge::{Finding, judge};
-use lockscope::narrate;
-use lockscope::run::Run;
-use lockscope::sim::EventId;
-use lockscope::ui::state::live_verdict::LiveVerdict;
+use lockscope_core::judge::{Finding, judge};
+use lockscope_core::run::Run;
+use lockscope_core::sim::EventId;
+use lockscope_narrate as narrate;
+use lockscope_state::live_verdict::LiveVerdict;
 
 use super::sentences::{CASES, ids};
 use crate::support::{Case, random_case, replaying, seeds};

@@ -1,10 +1,10 @@
 //! A verdict names the request that created the state which blocks a client. The oracle finds that
 //! request by comparing the servers' facts after each step, and reads no testimony.
 
-use lockscope::narrate::{headline, moment};
-use lockscope::run::{NodeKind, Run};
-use lockscope::sim::{Micros, ProcId, Record, Set, Table, What, World};
-use lockscope::systems::{Fact, Locks};
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{Micros, ProcId, Record, Set, Table, What, World};
+use lockscope_core::systems::{Fact, Locks};
+use lockscope_narrate::{headline, moment};
 
 use super::lock_designs::{KEY, LOCKS, Lock, QUORUM, two_clients};
 use crate::support::{Draws, replay_hint, replaying, seeds, usual_or_full};

@@ -1,8 +1,8 @@
 //! What log, verdict and compiler say about a program that makes a service's calls itself.
 
-use lockscope::narrate::log;
-use lockscope::run::compile;
-use lockscope::systems::Registry;
+use lockscope_core::run::compile;
+use lockscope_core::systems::Registry;
+use lockscope_narrate::log;
 
 use crate::support::{Case, counters};
 

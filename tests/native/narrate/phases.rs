@@ -1,9 +1,9 @@
 //! Tests of phases, the headings of the log. Each heading names the holder or the believers.
 
-use lockscope::judge::Testimony;
-use lockscope::narrate::phases;
-use lockscope::run::Run;
-use lockscope::sim::{Event, EventId};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Event, EventId};
+use lockscope_narrate::phases;
 
 use crate::support::{Case, race, random_case, seeds};
 

@@ -1,9 +1,9 @@
 //! If one wrong line in a correct program ends in harm or a stall, the verdict names that line.
 
-use lockscope::narrate::headline;
-use lockscope::run::{Run, compile};
-use lockscope::sim::Table;
-use lockscope::systems::Registry;
+use lockscope_core::run::{Run, compile};
+use lockscope_core::sim::Table;
+use lockscope_core::systems::Registry;
+use lockscope_narrate::headline;
 
 use super::lock_designs::{LOCKS, Lock, two_clients};
 use crate::support::{Case, Draws, replaying, seeds, usual_or_full};

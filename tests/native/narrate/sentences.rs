@@ -6,13 +6,14 @@
 use std::collections::BTreeSet;
 
 use expect_test::expect_file;
-use lockscope::judge::{
+use lockscope_core::judge::{
     Ask, Ballot, CellId, Grant, LockId, Operation, Seat, Section, ServerRole, Testimony, Token,
     TruthEnd, Write,
 };
-use lockscope::narrate::{self, Tone};
-use lockscope::run::{Run, event};
-use lockscope::sim::{Causes, Event, EventId, Limit, Micros, MsgId, ProcId, Ratio, What};
+use lockscope_core::run::{Run, event};
+use lockscope_core::sim::{Causes, Event, EventId, Limit, Micros, MsgId, ProcId, Ratio, What};
+use lockscope_narrate as narrate;
+use lockscope_narrate::Tone;
 
 use crate::support::{Case, counters, race, random_case, replaying, seeds, transfer};
 

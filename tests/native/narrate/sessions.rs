@@ -1,9 +1,9 @@
 //! What logs, verdicts and pictures say where a session holds the lock, or where there is no lock.
 
-use lockscope::diagram::{Shape, StoryLayout, layout_story};
-use lockscope::narrate::{headline, sentence, short_verdict};
-use lockscope::run::Run;
-use lockscope::sim::EventId;
+use lockscope_core::run::Run;
+use lockscope_core::sim::EventId;
+use lockscope_diagram::{Shape, StoryLayout, layout_story};
+use lockscope_narrate::{headline, sentence, verdict_line};
 
 use crate::support::{cases, lessons};
 
@@ -11,7 +11,7 @@ use crate::support::{cases, lessons};
 fn all_words(run: &Run) -> String {
     let (verdict, events) = (headline(run), run.record.events.len() as u32);
     let mut words: Vec<String> = (0..events).map(|id| sentence(run, EventId(id))).collect();
-    words.extend([short_verdict(run, &verdict, EventId(events - 1), true), verdict.rest]);
+    words.extend([verdict_line(run, &verdict, EventId(events - 1), true).1, verdict.rest]);
     let picture =
         layout_story(run, &StoryLayout { width: 896, height: 630, tokens: true, told: Vec::new() });
     for mark in &picture.marks {

@@ -1,11 +1,11 @@
 //! The verdict in a few words, and who holds the lock before there is one.
 
-use lockscope::lesson::anchor;
-use lockscope::narrate::{Headline, Tone, holders, short_verdict};
-use lockscope::run::Run;
-use lockscope::sim::{EventId, Micros};
-use lockscope::ui::state::own_edits;
-use lockscope::ui::state::shown_run::ShownRun;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, Micros};
+use lockscope_lesson::anchor;
+use lockscope_narrate::{Headline, Tone, holders, verdict_line};
+use lockscope_state::own_edits;
+use lockscope_state::shown_run::ShownRun;
 
 use crate::support::{cases, lessons, nth_event, race};
 
@@ -21,7 +21,7 @@ const KINDS_OF_HARM: [&str; 7] = [
 
 fn verdict_at(show: &ShownRun, event: u32) -> Option<String> {
     let headline = show.verdict(show.head(Some(event)))?;
-    Some(short_verdict(&show.run, &headline, EventId(event), event >= show.finished))
+    Some(verdict_line(&show.run, &headline, EventId(event), event >= show.finished).1)
 }
 
 /// The verdicts that follow each other while a run plays.
@@ -35,7 +35,7 @@ fn verdicts(show: &ShownRun) -> Vec<String> {
 
 /// The long verdict begins with its result too, and explains it without the judge's terms.
 fn assert_result_comes_first(show: &ShownRun, place: &str) {
-    let Headline { tone, word, rest } = &*show.headline;
+    let Headline { tone, word, rest, .. } = &*show.headline;
     assert!(word.split_whitespace().count() <= 6 && word.ends_with('.'), "{place}: {word}");
     if *tone == Tone::Harm {
         let kind = word.trim_end_matches('.');

@@ -1,7 +1,7 @@
 //! A stall that lasts to the end is never "Safe", and its verdict names what the client waits for.
 
-use lockscope::narrate::headline;
-use lockscope::run::NodeKind;
+use lockscope_core::run::NodeKind;
+use lockscope_narrate::headline;
 
 use super::lock_designs::{KEY, LOCKS, Lock, QUORUM, ROW, ZNODES, two_clients};
 use crate::support::{Case, Draws, seeds};

@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 
 use expect_test::{Expect, expect};
-use lockscope::narrate;
-use lockscope::run::{Run, why};
-use lockscope::sim::{EventId, What};
+use lockscope_core::run::{Run, why};
+use lockscope_core::sim::{EventId, What};
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, nth_event, race, random_case, seeds};
 

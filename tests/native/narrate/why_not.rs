@@ -1,9 +1,9 @@
 //! Tests of "Why not?": what a node waits for, and what a belief rests on.
 
 use expect_test::{Expect, expect};
-use lockscope::narrate;
-use lockscope::run::{Run, event};
-use lockscope::sim::{EventId, Micros};
+use lockscope_core::run::{Run, event};
+use lockscope_core::sim::{EventId, Micros};
+use lockscope_narrate as narrate;
 
 use super::why::{CASES, ensemble};
 use crate::support::{Case, nth_event, race, random_case, replaying, seeds, world_at};
@@ -182,7 +182,7 @@ fn a_node_that_stands_still_or_waits_for_an_answer_always_gets_a_sentence() {
         for index in (0..run.record.events.len()).step_by(11) {
             let id = EventId(index as u32);
             let world = run.world_at(id);
-            for node in run.names().of_kind(lockscope::run::NodeKind::Client) {
+            for node in run.names().of_kind(lockscope_core::run::NodeKind::Client) {
                 let found = narrate::waits(&run, &world, node);
                 let stands = world.is_down(node) || world.halt(node).is_some();
                 assert!(!stands || found.is_some(), "seed {seed}, event {index}");

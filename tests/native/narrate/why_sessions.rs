@@ -1,10 +1,10 @@
 //! Tests of "Why?" with sessions and several servers.
 
 use expect_test::{Expect, expect};
-use lockscope::judge::{SessionState, Testimony};
-use lockscope::narrate;
-use lockscope::run::{Run, why};
-use lockscope::sim::EventId;
+use lockscope_core::judge::{SessionState, Testimony};
+use lockscope_core::run::{Run, why};
+use lockscope_core::sim::EventId;
+use lockscope_narrate as narrate;
 
 use super::why::{CASES, because, ensemble};
 use crate::support::{Case, Draws, replaying, seeds};

@@ -3,15 +3,13 @@
 //! It uses no account, scene or interval. A sentence that it does not know
 //! fails the test, so a new sentence needs its check here.
 
-use lockscope::judge::{
+use lockscope_cluster::{Moment, short_name};
+use lockscope_core::judge::{
     Ask, Operation, Rejection, ServerRole, SessionState, Testimony, TruthEnd, Write,
 };
-use lockscope::run::{NodeKind, Run};
-use lockscope::sim::Outcome;
-use lockscope::sim::{Event, EventId, Micros, ProcId, What, World};
-use lockscope::systems::{Fact, Locks};
-use lockscope_cluster::{Moment, short_name};
-use lockscope_core::internal::Check;
+use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::sim::{Event, EventId, Micros, Outcome, ProcId, What, World};
+use lockscope_core::systems::{Check, Fact, Locks};
 
 type Past<'r> = &'r [Event<Testimony>];
 /// Its place among the accepted writes, its client and its sum.
@@ -823,7 +821,7 @@ fn belief(past: Past, client: ProcId) -> Option<usize> {
     let mut own = past.iter().rev().filter(|event| event.node == client);
     own.find_map(|event| match event.note() {
         Some(Testimony::Believe(_, grant, _)) => Some(Some(grant.0.0 as usize)),
-        Some(Testimony::Doubt(_, why)) if *why != lockscope::judge::BeliefEnd::Ignored => {
+        Some(Testimony::Doubt(_, why)) if *why != lockscope_core::judge::BeliefEnd::Ignored => {
             Some(None)
         }
         _ => is_crash(event).then_some(None),

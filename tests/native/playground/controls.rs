@@ -1,7 +1,7 @@
 //! Every enabled control of the start page, and the rule that a press on it changes something.
 
-use lockscope::sim::{Micros, ProcId};
 use lockscope_cluster::{Act, Options, Side};
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_playground::{Press, markup};
 use lockscope_state::action::{EditAction, PlaybackAction, SelectAction};
 use lockscope_state::playhead::StepSize;

@@ -1,9 +1,9 @@
 //! Free play has no dead end, and its picture keeps nothing that is over.
 
-use lockscope::judge::{Testimony, TruthEnd};
-use lockscope::run::NodeKind;
-use lockscope::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_cluster::{Act, Moment, Side};
+use lockscope_core::judge::{Testimony, TruthEnd};
+use lockscope_core::run::NodeKind;
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_playground::Press;
 use lockscope_state::Action;
 use lockscope_state::action::PlaybackAction;

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockscope::diagram::Shape;
-use lockscope::judge::Testimony;
-use lockscope::lesson::Lesson;
-use lockscope::run::Run;
-use lockscope::sim::Micros;
 use lockscope_cluster::{Act, Controls};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
+use lockscope_diagram::Shape;
 use lockscope_diagram::timing::Lengths;
+use lockscope_lesson::Lesson;
 use lockscope_playground::{Mode, Next, Play, Playground, Press};
 use lockscope_state::action::{PageAction, PlaybackAction};
 use lockscope_state::shown_run::simulated;

@@ -1,8 +1,8 @@
 //! At each stop of a scenario or a core lesson, the sequence diagram shows what the words are about.
 
-use lockscope::diagram::{Mark, Shape};
-use lockscope::sim::EventId;
+use lockscope_core::sim::EventId;
 use lockscope_diagram::timing::Outcome;
+use lockscope_diagram::{Mark, Shape};
 use lockscope_playground::Press;
 use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
 use lockscope_state::playhead::StepSize;
@@ -164,7 +164,7 @@ fn each_outcome_of_a_pause_spans_at_least_a_second() {
         let outcome = |tenths: u32| {
             let pause = [format!("pause client-a before write#1 for {}ms", 100 * tenths)];
             let compiled = file.compile(&file.variants[tab].name, &pause).unwrap();
-            Outcome::of(&lockscope::run::Run::of(compiled)).label
+            Outcome::of(&lockscope_core::run::Run::of(compiled)).label
         };
         let band = Vec::from_iter((1..=150).map(outcome));
         let stretches =

@@ -1,10 +1,10 @@
 //! In random play, the caption names the learner's last action and what it has cost, and all views
 //! show the same instant.
 
-use lockscope::judge::Finding;
-use lockscope::run::EditNumber;
-use lockscope::sim::{Micros, MsgId};
 use lockscope_cluster::{Act, Moment, RowFault, short_name};
+use lockscope_core::judge::Finding;
+use lockscope_core::run::EditNumber;
+use lockscope_core::sim::{Micros, MsgId};
 use lockscope_playground::words;
 use lockscope_state::Action;
 use lockscope_state::action::{DragAction, PlaybackAction};

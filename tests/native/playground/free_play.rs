@@ -1,7 +1,7 @@
 //! Free play obeys: partitions, the TTL, rewinding, undo and further clients.
 
-use lockscope::sim::{Micros, ProcId};
 use lockscope_cluster::{Act, Side};
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_playground::Press;
 use lockscope_state::Action;
 use lockscope_state::action::{DragAction, EditAction, PlaybackAction};
@@ -129,7 +129,7 @@ fn faults_of_one_stopped_instant_share_its_time() {
         learner.press(Press::Free);
         learner.watch(300.0);
         learner.playback(PlaybackAction::Pause);
-        let server = learner.run().names().of_kind(lockscope::run::NodeKind::Service).next();
+        let server = learner.run().names().of_kind(lockscope_core::run::NodeKind::Service).next();
         for act in [Act::Pause(A), Act::Crash(B), Act::JumpClock(server.unwrap()), Act::Isolate(A)]
         {
             learner.act(act);

@@ -1,7 +1,7 @@
 //! The guided round: two presses lose money, and the third has the write rejected.
 
-use lockscope::judge::Testimony;
 use lockscope_cluster::Act;
+use lockscope_core::judge::Testimony;
 use lockscope_playground::{Press, check};
 use lockscope_state::action::PlaybackAction;
 

@@ -3,11 +3,12 @@
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use lockscope::judge::Testimony;
-use lockscope::lesson::{self, Lesson};
-use lockscope::run::Run;
-use lockscope::sim::{Micros, ProcId};
 use lockscope_cluster::Act;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_lesson as lesson;
+use lockscope_lesson::Lesson;
 use lockscope_playground::{Mode, Play, Playground, Press, words};
 use lockscope_state::Action;
 use lockscope_state::action::PlaybackAction;

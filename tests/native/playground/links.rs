@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockscope::sim::Micros;
+use lockscope_core::sim::Micros;
 use lockscope_playground::{Linked, Play, Playground};
 
 use super::guided_round::{at_first_harm, fence};
@@ -49,7 +49,7 @@ fn a_link_of_version_0_3_0_opens_its_run_on_the_first_edition() {
 #[test]
 fn an_older_link_to_a_stop_keeps_its_words() {
     let link = at_first_harm(0).play.link();
-    let older = link.replace(&format!("v=1.{}.", lockscope::run::link::RULES), "v=1.7.");
+    let older = link.replace(&format!("v=1.{}.", lockscope_core::run::link::RULES), "v=1.7.");
     let [today, then] = [link, older].map(|link| opened(&file(), &link).words());
     assert!(then.starts_with(today.split('.').next().unwrap()), "{then}");
     assert!(then.contains("rules have changed") && !today.contains("rules have changed"));

@@ -1,10 +1,10 @@
 //! Thousands of random presses give no untrue word, no dead control, no stale bubble and no reset.
 
-use lockscope::lesson::Lesson;
-use lockscope::run::Run;
-use lockscope::sim::{Micros, ProcId};
 use lockscope_cluster::scene::Server;
 use lockscope_cluster::{Act, Controls, Moment, Options, Side};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_lesson::Lesson;
 use lockscope_playground::Press;
 use lockscope_state::action::{EditAction, PlaybackAction};
 use lockscope_state::{Action, Destination, State};

@@ -1,7 +1,7 @@
 //! A fault from a row strikes that row's call, and time stops where the caption names its outcome.
 
-use lockscope::sim::{Micros, What};
 use lockscope_cluster::{Act, RowFault};
+use lockscope_core::sim::{Micros, What};
 use lockscope_playground::Press;
 use lockscope_state::action::{DragAction, PlaybackAction, SelectAction};
 use lockscope_state::model::{Field, Number, View};
@@ -110,7 +110,7 @@ fn each_length_of_the_shortest_pause_gets_its_answer_and_the_question_stays() {
     let mut learner =
         Learner::of(Learner::guided(LEASE).play.in_scenario("base.shortest-pause").unwrap());
     learner.send(Action::Select(SelectAction::View(View::Diagram)));
-    let field = Field::Edit(Number { edit: 0, span: lockscope::run::EditNumber::Length });
+    let field = Field::Edit(Number { edit: 0, span: lockscope_core::run::EditNumber::Length });
     for (length, wanted) in
         [("8s", "The pause of 8 s has done no harm"), ("11s", "is gone"), ("2s", "no harm")]
     {

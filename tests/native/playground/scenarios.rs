@@ -1,8 +1,8 @@
 //! The scenarios: each leads to its end by buttons and by clicker, and a wrong one is refused.
 
-use lockscope::diagram::{Mark, Shape};
-use lockscope::sim::Micros;
 use lockscope_cluster::Act;
+use lockscope_core::sim::Micros;
+use lockscope_diagram::{Mark, Shape};
 use lockscope_playground::{Mode, Play, Press, words};
 use lockscope_state::Action;
 use lockscope_state::action::{PageAction, PlaybackAction};

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use lockscope::run::Run;
-use lockscope::sim::Micros;
 use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
 use lockscope_state::action::PlaybackAction;
 use lockscope_state::playhead::StepSize;
 

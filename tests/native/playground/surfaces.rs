@@ -4,15 +4,16 @@
 
 use std::collections::BTreeMap;
 
-use lockscope::diagram::Element;
-use lockscope::judge::{SessionState, Testimony, TruthEnd};
-use lockscope::narrate::{self, Tone};
-use lockscope::run::NodeKind;
-use lockscope::run::event::grantee;
-use lockscope::sim::{Event, EventId, ProcId, What};
-use lockscope::systems::Fact;
-use lockscope::ui::state::State;
 use lockscope_cluster::Options;
+use lockscope_core::judge::{SessionState, Testimony, TruthEnd};
+use lockscope_core::run::NodeKind;
+use lockscope_core::run::event::grantee;
+use lockscope_core::sim::{Event, EventId, ProcId, What};
+use lockscope_core::systems::Fact;
+use lockscope_diagram::Element;
+use lockscope_narrate as narrate;
+use lockscope_narrate::Tone;
+use lockscope_state::State;
 
 use super::claims::{Reality, believes};
 use crate::cluster::support::{attribute, text, with_class};

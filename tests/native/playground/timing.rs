@@ -1,9 +1,9 @@
 //! The stage's timing diagram: its band and its words agree with the run that a drag leads to.
 
-use lockscope::judge::Finding;
-use lockscope::run::Run;
-use lockscope::sim::Micros;
 use lockscope_cluster::Act;
+use lockscope_core::judge::Finding;
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
 use lockscope_diagram::timing::{CellContent, Lengths, OutcomeKind};
 use lockscope_lesson::live::LiveValue;
 use lockscope_narrate::Tone;

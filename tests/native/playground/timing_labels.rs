@@ -4,13 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use lockscope::diagram::{Element, Mark, Shape};
-use lockscope::judge::Testimony;
-use lockscope::run::{Edit, EditTarget, Run};
-use lockscope::sim::{Micros, ProcId};
 use lockscope_cluster::Act;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Edit, EditTarget, Run};
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::timing::{LabelPlaces, LabelSet, Lengths, LiveRun, Options, Room, TimeAxis};
-use lockscope_diagram::{StoryLayout, layout_story};
+use lockscope_diagram::{Element, Mark, Shape, StoryLayout, layout_story};
 use lockscope_narrate::facts::RunFacts;
 use lockscope_narrate::short_name;
 

@@ -2,10 +2,10 @@
 
 use std::ops::ControlFlow;
 
-use lockscope::diagram::{Role, Shape};
-use lockscope::site::Folder;
 use lockscope_adversary::{Search, search_on_all_cores};
+use lockscope_diagram::{Role, Shape};
 use lockscope_problem::{Problem, Report, Verdict};
+use lockscope_site::Folder;
 use lockscope_state::problem::stage_of;
 
 const WORK: &str = "read balance; let new = deposit(balance); write balance = new";

@@ -1,7 +1,7 @@
 //! What a problem's page gets, and its links.
 
-use lockscope::site::Folder;
 use lockscope_problem::Problem;
+use lockscope_site::Folder;
 use lockscope_state::problem::{PackedProblem, ProblemLink, stage_of};
 
 fn problems() -> Vec<Problem> {

@@ -1,7 +1,7 @@
 //! What a report blames, and that nothing around it contradicts the problem's goals.
 
-use lockscope::run::{Run, compile};
-use lockscope::systems::Registry;
+use lockscope_core::run::{Run, compile};
+use lockscope_core::systems::Registry;
 use lockscope_editor::{Dialect, MarkKind, Note, notes, remarks};
 use lockscope_problem::{Failure, Verdict};
 use lockscope_state::Action;

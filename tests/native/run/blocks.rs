@@ -1,8 +1,8 @@
 //! Tests of blocks, conditions and `spawn`, and of the limits of a program.
 
-use lockscope::run::{compile, event};
-use lockscope::sim::{Discard, LONGEST_LINE, MOST_LINES, MOST_NESTED, Micros, ProcId};
-use lockscope::systems::Registry;
+use lockscope_core::run::{compile, event};
+use lockscope_core::sim::{Discard, LONGEST_LINE, MOST_LINES, MOST_NESTED, Micros, ProcId};
+use lockscope_core::systems::Registry;
 
 use crate::support::{Case, Draws, counters, seeds, when};
 
@@ -192,7 +192,7 @@ fn a_spawned_task_runs_from_its_line_until_it_is_stopped() {
     let run = alone("acquire; spawn beat; loop; sleep 3s; renew; end; end; work 7s; stop beat; work 9s; write x = 1").run();
     assert_eq!(when(&run, "renew", "client-a", 1), Micros::from_millis(3_100));
     assert_eq!(run.record.events.iter().filter(|e| event::kind(e) == "renew").count(), 2);
-    assert!(lockscope::narrate::log(&run).contains("Client A starts its task “beat”."));
+    assert!(lockscope_narrate::log(&run).contains("Client A starts its task “beat”."));
     let mut world = run.compiled.world();
     assert_eq!(world.source_line(ProcId(0), 1), None);
     world.run_until(Micros::from_secs(1), &mut Discard);

@@ -1,6 +1,6 @@
 //! No program runs for long, whatever it repeats.
 
-use lockscope::sim::Limit;
+use lockscope_core::sim::Limit;
 
 use crate::support::{Case, counters, sentences};
 

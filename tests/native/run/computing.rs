@@ -1,7 +1,7 @@
 //! Tests of assignments, functions, computed waits and the other forms of ordinary code.
 
-use lockscope::run::Run;
-use lockscope::sim::{Micros, What};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Micros, What};
 
 use super::blocks::{alone, is_refused};
 

@@ -1,8 +1,9 @@
 //! Checks that a row of the fault table is all that the readers of a run need.
 
-use lockscope::lesson::Assertion;
-use lockscope::run::{FAULTS, event, parse_edit};
-use lockscope::{diagram, narrate};
+use lockscope_core::run::{FAULTS, event, parse_edit};
+use lockscope_diagram as diagram;
+use lockscope_lesson::Assertion;
+use lockscope_narrate as narrate;
 
 use crate::support::race;
 

@@ -1,6 +1,6 @@
 //! Tests of inputs, given steps and `random()`.
 
-use lockscope::sim::{Discard, Micros, ProcId, Set};
+use lockscope_core::sim::{Discard, Micros, ProcId, Set};
 
 use super::blocks::{alone, is_refused};
 use crate::support::{Case, when};
@@ -16,7 +16,7 @@ clients.client-a = { inputs = { me = 7, amount = 10 }, program = [] }
 "#;
 
 pub fn teller(program: &str) -> Case {
-    let mut scenario = lockscope::lesson::draft_of_bytes("teller.toml", FILE.as_bytes())
+    let mut scenario = lockscope_lesson::draft_of_bytes("teller.toml", FILE.as_bytes())
         .runnable()
         .unwrap()
         .scenario;
@@ -41,7 +41,7 @@ fn a_step_is_a_place_for_edits_and_shows_only_its_call() {
         world.run_until(Micros::from_millis(ms), &mut Discard);
         assert_eq!(world.source_line(ProcId(0), 0), Some((0, 1)));
         let (state, next) = world.task(ProcId(0), 0).unwrap();
-        assert_eq!(lockscope::narrate::line_of(state, next), Some(1));
+        assert_eq!(lockscope_narrate::line_of(state, next), Some(1));
     }
     assert_eq!(run.names().locals[0], ["", "me", "x", "", "new"]);
 

@@ -1,8 +1,8 @@
 //! Tests of the scenario language: program instructions, named locks and error messages.
 
-use lockscope::run::{Run, compile, event};
-use lockscope::sim::{Limit, Micros};
-use lockscope::systems::Registry;
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::sim::{Limit, Micros};
+use lockscope_core::systems::Registry;
 
 use crate::support::{Case, when};
 
@@ -70,7 +70,7 @@ fn each_lock_counts_its_own_tokens_and_a_resource_keeps_a_mark_for_each() {
         .judgement
         .intervals
         .iter()
-        .filter(|i| i.kind == lockscope::judge::IntervalKind::Truth)
+        .filter(|i| i.kind == lockscope_core::judge::IntervalKind::Truth)
         .map(|i| i.token.map(|t| t.0))
         .collect();
     assert_eq!(tokens, [Some(41), Some(7)]);
@@ -120,7 +120,7 @@ fn a_client_that_declares_its_lock_lost_believes_no_more_and_the_service_is_told
     assert_eq!((v.torn_sections, v.overlap_us, v.loss_unreported), (0, 0, 0));
     assert_eq!((v.outlived, v.broken_promises), (1, 0), "it had given its promise up");
     assert!(v.orphan_us > 8_000_000);
-    let said = lockscope::narrate::log(&run);
+    let said = lockscope_narrate::log(&run);
     assert!(said.contains("Client A abandons the lock without releasing it."), "{said}");
     // The `lost` handler does not run, because the program itself declared the loss.
     let handled = Case::new(&[("x", 0)]).client("client-a", "0s", "acquire; give-up; work 1s");
@@ -210,11 +210,11 @@ fn one_mark_for_two_locks_refuses_a_rightful_holder_for_ever() {
     let run = case("shared").run();
     let v = &run.judgement.verdict;
     assert_eq!((v.legit_rejected, v.stale_attempts, v.overlap_us), (3, 0, 0));
-    let said = lockscope::narrate::headline(&run);
+    let said = lockscope_narrate::headline(&run);
     assert_eq!(said.word, "The lock holder was rejected.");
     let refused = run.record.events.iter().position(|e| event::kind(e) == "reject");
-    let refused = lockscope::sim::EventId(refused.expect("B is refused") as u32);
-    let by = lockscope::run::why::refuser(&run, refused).expect("there is a reason");
+    let refused = lockscope_core::sim::EventId(refused.expect("B is refused") as u32);
+    let by = lockscope_core::run::why::refuser(&run, refused).expect("there is a reason");
     assert_eq!(event::kind(run.record.event(by)), "accept", "A's write raised the mark");
     let v = case("per-lock").verdict();
     assert_eq!((v.legit_rejected, v.stale_attempts), (0, 0));

@@ -1,12 +1,12 @@
 //! Tests of shareable links. Every edit survives the round trip through a link. The page reports
 //! unusable parts of a link and opens the lesson without them.
 
-use lockscope::lesson::{Lesson, Level};
-use lockscope::run::link::{RULES, VERSION};
-use lockscope::run::{Link, MOST_EDITS, lengthen, shorten};
-use lockscope::ui::state::action::{EditAction, PlaybackAction};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_core::run::link::{RULES, VERSION};
+use lockscope_core::run::{Link, MOST_EDITS, lengthen, shorten};
+use lockscope_lesson::{Lesson, Level};
+use lockscope_state::action::{EditAction, PlaybackAction};
+use lockscope_state::address::Route;
+use lockscope_state::{Action, Destination, State};
 
 use crate::support::{Draws, random_edit, released, replaying, seeds};
 

@@ -1,11 +1,11 @@
 //! Tests of a single node's perspective on a run. Equal observations must render equally.
 
-use lockscope::diagram::{Picture, layout_perspective};
-use lockscope::narrate;
-use lockscope::run::perspective::{Observation, ObservationKind, Perspective, alike};
-use lockscope::run::{Run, compile};
-use lockscope::sim::{EventId, Local, ProcId, What};
-use lockscope::systems::Registry;
+use lockscope_core::run::perspective::{Observation, ObservationKind, Perspective, alike};
+use lockscope_core::run::{Run, compile};
+use lockscope_core::sim::{EventId, Local, ProcId, What};
+use lockscope_core::systems::Registry;
+use lockscope_diagram::{Picture, layout_perspective};
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, Draws, busy, race, random_edit, replaying, seeds};
 

@@ -5,10 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use lockscope::judge::{Finding, IntervalKind, Testimony};
-use lockscope::run::{EditForm, EditTarget, Run, event, parse_edit};
-use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
-use lockscope::systems::Locks;
+use lockscope_core::judge::{Finding, IntervalKind, Testimony};
+use lockscope_core::run::{EditForm, EditTarget, Run, event, parse_edit};
+use lockscope_core::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
+use lockscope_core::systems::Locks;
 
 use crate::support::{Draws, random_case, random_edit, replay_hint, seeds, usual_or_full};
 

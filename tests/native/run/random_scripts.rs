@@ -6,11 +6,12 @@
 
 use std::collections::BTreeMap;
 
-use lockscope::judge::{Finding, IntervalKind, Testimony};
-use lockscope::run::{Run, compile, event, node_ids, parse_edit};
-use lockscope::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
-use lockscope::systems::{COMMON, Locks, Registry, Setting, SettingKind};
-use lockscope::{diagram, narrate};
+use lockscope_core::judge::{Finding, IntervalKind, Testimony};
+use lockscope_core::run::{Run, compile, event, node_ids, parse_edit};
+use lockscope_core::sim::{ConnId, EventId, Micros, ProcId, Record, What, World};
+use lockscope_core::systems::{COMMON, Locks, Registry, Setting, SettingKind};
+use lockscope_diagram as diagram;
+use lockscope_narrate as narrate;
 
 use crate::support::{self, Case, Draws, busy, random_edit, seeds, usual_or_full};
 
@@ -400,7 +401,7 @@ fn the_past_stays(case: &Case, run: &Run, draws: &mut Draws) -> Checked {
         }
         at = None;
     }
-    let Some(at) = at.and_then(|t| lockscope::sim::Micros::parse(&t)) else { return Ok(()) };
+    let Some(at) = at.and_then(|t| lockscope_core::sim::Micros::parse(&t)) else { return Ok(()) };
     let after = other.run();
     let at = at.min(run.end);
     let past = |run: &Run| run.record.events.iter().filter(|e| e.at < at).count();

@@ -1,8 +1,8 @@
 //! Redis commands, Lua and SQL as people type them. `tests/snippets` compares random ones with real servers.
 
-use lockscope::narrate::{headline, log};
-use lockscope::run::{ClientSpec, compile};
-use lockscope::systems::Registry;
+use lockscope_core::run::{ClientSpec, compile};
+use lockscope_core::systems::Registry;
+use lockscope_narrate::{headline, log};
 
 use crate::support::{Case, Draws, seeds};
 

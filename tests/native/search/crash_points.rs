@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::lesson::{Assertion, cells_at_end};
-use lockscope::run::{MOST_EDITS, Run};
-use lockscope::search::CrashMoment::{Before, InFlight};
-use lockscope::sim::Micros;
+use lockscope_core::run::{MOST_EDITS, Run};
+use lockscope_core::search::CrashMoment::{Before, InFlight};
+use lockscope_core::sim::Micros;
+use lockscope_lesson::{Assertion, cells_at_end};
 
 use crate::support::{Case, count};
 

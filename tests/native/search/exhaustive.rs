@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use lockscope::judge::{Testimony, Verdict};
-use lockscope::run::{EditNumber, NodeKind, Run, compile, event};
-use lockscope::search::{CHECKS, ExhaustiveSearch, Schedule, SearchGoal};
-use lockscope::sim::{Micros, What};
-use lockscope::systems::Registry;
+use lockscope_core::judge::{Testimony, Verdict};
+use lockscope_core::run::{EditNumber, NodeKind, Run, compile, event};
+use lockscope_core::search::{CHECKS, ExhaustiveSearch, Schedule, SearchGoal};
+use lockscope_core::sim::{Micros, What};
+use lockscope_core::systems::Registry;
 
 use crate::support::{Case, Draws, busy, race, seeds, transfer};
 
@@ -278,9 +278,9 @@ fn harm_that_is_done_without_a_pause_is_not_blamed_on_one() {
         harm.contains(&true)
     };
     assert!(plain("none") && !plain("version"));
-    let said = lockscope::narrate::without_pause(&found).expect("it is judged");
+    let said = lockscope_narrate::without_pause(&found).expect("it is judged");
     assert!(said.contains("without a pause if the resource's check is “none”"), "{said}");
-    let said = lockscope::narrate::without_pause(&proof(&race(), SearchGoal::Harm));
+    let said = lockscope_narrate::without_pause(&proof(&race(), SearchGoal::Harm));
     assert_eq!(said.as_deref(), Some("The run does no harm if no client is paused."));
 }
 
@@ -301,7 +301,7 @@ fn pauses_of_the_variant_are_left_out_and_its_own_check_has_a_row() {
 fn searches_that_share_the_work_find_the_same() {
     let case = heartbeat();
     let compile = |edits: &[String]| compile(&case.scenario, edits, &Registry::standard());
-    for most in [lockscope::search::MOST_WORK, 30_000] {
+    for most in [lockscope_core::search::MOST_WORK, 30_000] {
         let [mut alone, mut shared, mut others @ ..] = [(); 4].map(|()| {
             let mut search =
                 ExhaustiveSearch::new(&compile, &[], SearchGoal::Harm).expect("it compiles");
@@ -336,8 +336,8 @@ fn a_search_has_a_bound_and_says_what_it_left_out() {
         proof.finish();
         proof
     };
-    let whole = bounded(lockscope::search::MOST_WORK);
-    let said = |proof: &ExhaustiveSearch| lockscope::narrate::bounds(proof).join(" ");
+    let whole = bounded(lockscope_core::search::MOST_WORK);
+    let said = |proof: &ExhaustiveSearch| lockscope_narrate::bounds(proof).join(" ");
     assert!(whole.is_exhaustive() && !said(&whole).contains("partial"), "{}", said(&whole));
     for most in [u32::try_from(whole.work).expect("it is small") / 2, 4_000] {
         let part = bounded(most);
@@ -381,7 +381,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
     let mut harmful = 0;
     for (a, b) in short.rows.iter().zip(&long.rows) {
         assert_eq!(a.kinds.map(|n| n > 0), b.kinds.map(|n| n > 0), "{}", a.check);
-        let first = |proof: &ExhaustiveSearch, row: &lockscope::search::CheckResult| {
+        let first = |proof: &ExhaustiveSearch, row: &lockscope_core::search::CheckResult| {
             row.first.map(|first| (proof.schedules[first].place, proof.schedules[first].length))
         };
         assert_eq!(first(&short, a), first(&long, b), "{}", a.check);
@@ -389,7 +389,7 @@ fn where_servers_only_keep_one_another_company_one_round_stands_for_all() {
     }
     assert!(harmful > 0, "it is to be seen in something");
     // Both searches find the same verdicts for every instruction.
-    let outcomes = |proof: &ExhaustiveSearch, scenario: &lockscope::run::Scenario| {
+    let outcomes = |proof: &ExhaustiveSearch, scenario: &lockscope_core::run::Scenario| {
         let mut found: BTreeSet<(usize, bool, String)> = BTreeSet::new();
         for (index, schedule) in proof.schedules.iter().enumerate() {
             let edits = proof.edits(index, 0);

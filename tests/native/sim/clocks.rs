@@ -5,11 +5,11 @@
 //! So the lease expires at `delay + ttl` on the service's clock. The holder counts from its
 //! request, so its deadline is `ttl` on its own clock.
 
-use lockscope::judge::{Interval, IntervalKind};
-use lockscope::lesson::Lesson;
-use lockscope::run::{Run, compile, event};
-use lockscope::sim::{ClockKind, EventId, Micros, ProcId};
-use lockscope::systems::Registry;
+use lockscope_core::judge::{Interval, IntervalKind};
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::sim::{ClockKind, EventId, Micros, ProcId};
+use lockscope_core::systems::Registry;
+use lockscope_lesson::Lesson;
 
 use crate::support::{Case, released, when};
 

@@ -1,9 +1,9 @@
 //! Tests of each fault on its own. They cover pauses, lost requests and replies, late messages,
 //! duplicates and three kinds of crash.
 
-use lockscope::judge::Testimony;
-use lockscope::run::{Run, event};
-use lockscope::sim::{CrashKind, Disk, Micros, Outcome, ProcId, What};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Run, event};
+use lockscope_core::sim::{CrashKind, Disk, Micros, Outcome, ProcId, What};
 
 use crate::support::{Case, lines, when};
 
@@ -275,7 +275,7 @@ fn a_client_that_learns_late_that_a_connection_is_gone_loses_only_what_was_asked
     assert_eq!(when(&run, "extend", "lock-service", 1).0, 6_150_000);
     assert_eq!(run.judgement.verdict.renewal_failures, Some(0), "the renewal was answered");
     // The log must not say that a paused process notices something.
-    let log = lockscope::narrate::log(&run);
+    let log = lockscope_narrate::log(&run);
     let line = log.lines().find(|l| l.contains("connection to the lock service drops"));
     assert!(line.is_some_and(|l| l.contains("Client A's connection")), "{log}");
     assert!(!log.contains("notices that its connection"), "{log}");

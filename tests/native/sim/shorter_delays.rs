@@ -1,8 +1,8 @@
 //! The adversary shortens a delay in the middle of a run. That must give the planned run.
 
-use lockscope::run::compile;
-use lockscope::sim::{Micros, Record};
-use lockscope::systems::Registry;
+use lockscope_core::run::compile;
+use lockscope_core::sim::{Micros, Record};
+use lockscope_core::systems::Registry;
 
 use crate::support::{Draws, HAND_MADE, hand_made, random_case, random_faults, replaying, seeds};
 

@@ -12,17 +12,18 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 pub use hand_made::{HAND_MADE, hand_made, random_faults};
-use lockscope::judge::{Finding, Verdict};
-use lockscope::lesson::{self, Lesson};
-use lockscope::run::{
+use lockscope_core::judge::{Finding, Verdict};
+use lockscope_core::run::{
     ClientSpec, EditForm, FAULTS, FaultSpec, ResourceSpec, Run, Scenario, compile, event,
 };
-use lockscope::search::{CrashPoint, CrashSearch};
-use lockscope::sim::{EventId, Halt, Micros, ProcId, Purpose, Table, World, keyed, up_to};
-use lockscope::systems::{COMMON, Locks, Registry, SettingKind};
-use lockscope::ui::state::Action;
-use lockscope::ui::state::action::EditAction;
-use lockscope::ui::state::faults::{Injection, MenuChoice};
+use lockscope_core::search::{CrashPoint, CrashSearch};
+use lockscope_core::sim::{EventId, Halt, Micros, ProcId, Purpose, Table, World, keyed, up_to};
+use lockscope_core::systems::{COMMON, Locks, Registry, SettingKind};
+use lockscope_lesson as lesson;
+use lockscope_lesson::Lesson;
+use lockscope_state::Action;
+use lockscope_state::action::EditAction;
+use lockscope_state::faults::{Injection, MenuChoice};
 pub use random::{Draws, replay_hint, seeds, usual_or_full};
 
 /// The folder of fixtures from a released version. Its lessons stay fixed when the current lessons
@@ -196,7 +197,7 @@ impl Case {
             Err(errors) => panic!("{errors:#?}"),
         };
         if std::env::var_os("SHOW").is_some() {
-            eprintln!("{}", lockscope::narrate::log(&run));
+            eprintln!("{}", lockscope_narrate::log(&run));
         }
         run
     }
@@ -282,7 +283,7 @@ pub fn when(run: &Run, what: &str, node: &str, n: usize) -> Micros {
 
 /// The sentences for the events of a kind at a node.
 pub fn sentences(run: &Run, what: &str, node: &str) -> Vec<String> {
-    events(run, what, node).map(|id| lockscope::narrate::sentence(run, id)).collect()
+    events(run, what, node).map(|id| lockscope_narrate::sentence(run, id)).collect()
 }
 
 /// The n-th event of a kind at a node.
@@ -475,6 +476,6 @@ pub fn random_case(seed: u64) -> Case {
 /// The narrator's explanation of why a node is waiting at `at_ms`.
 pub fn waits(run: &Run, node: &str, at_ms: u64) -> String {
     let node = run.names().find(node).expect("the node exists");
-    let missing = lockscope::narrate::waits(run, &world_at(run, Micros::from_millis(at_ms)), node);
+    let missing = lockscope_narrate::waits(run, &world_at(run, Micros::from_millis(at_ms)), node);
     missing.map_or("It goes on.".into(), |missing| missing.words)
 }

@@ -1,9 +1,9 @@
 //! Scenarios on PostgreSQL, and a check of their runs.
 
-use lockscope::lesson::Assertion;
-use lockscope::narrate;
-use lockscope::run::{NodeKind, ResourceSpec, Run, rules_behind};
-use lockscope::sim::{EventId, What};
+use lockscope_core::run::{NodeKind, ResourceSpec, Run, rules_behind};
+use lockscope_core::sim::{EventId, What};
+use lockscope_lesson::Assertion;
+use lockscope_narrate as narrate;
 
 use super::{Case, lines};
 

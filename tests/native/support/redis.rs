@@ -1,7 +1,7 @@
 //! Random faults and a safety check that the tests of Redis and Redlock share.
 
-use lockscope::judge::IntervalKind;
-use lockscope::run::Run;
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::run::Run;
 
 use super::Case;
 

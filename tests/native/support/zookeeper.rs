@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
-use lockscope::judge::{Testimony, TruthEnd};
-use lockscope::sim::{
+use lockscope_core::judge::{Testimony, TruthEnd};
+use lockscope_core::sim::{
     Actor, ConnId, CrashKind, Cx, Event, Fault, Halt, MessageFault, MessageInfo, Micros, Plan,
     ProcId, ProcPlan, Sink, What, World,
 };
-use lockscope::systems::consensus::Timing;
-use lockscope::systems::zookeeper::{
+use lockscope_core::systems::consensus::Timing;
+use lockscope_core::systems::zookeeper::{
     Change, CreateMode, Packet, Password, Path, Reply, Request, Server, SessionId, Start, Zxid,
     number_of,
 };
-use lockscope::systems::{Body, Fact, Locks, Piece, Settings};
+use lockscope_core::systems::{Body, Fact, Locks, Piece, Settings};
 
 use super::{Case, stream};
 

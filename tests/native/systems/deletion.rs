@@ -1,6 +1,6 @@
 //! Locks that never expire, and their deletion by hand.
 
-use lockscope::narrate;
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, count, counters, sentences};
 

@@ -1,9 +1,9 @@
 //! etcd in whole runs: recipes, sessions, elections and versions. Recordings check the server's API.
 
-use lockscope::narrate;
-use lockscope::run::{NodeKind, Run, event, rules_behind};
-use lockscope::sim::{EventId, Micros, What};
-use lockscope::systems::Fact;
+use lockscope_core::run::{NodeKind, Run, event, rules_behind};
+use lockscope_core::sim::{EventId, Micros, What};
+use lockscope_core::systems::Fact;
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, Draws, count, counters, seeds, world_at};
 

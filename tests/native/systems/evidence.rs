@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use lockscope::run::event::kind;
-use lockscope::run::{NodeKind, Run, rules_behind};
-use lockscope::sim::{Event, EventId, What};
-use lockscope::systems::{Basis, RESOURCE_RULES, Registry, Rule, SettingKind};
-use lockscope::{conformance, narrate};
+use lockscope_conformance as conformance;
+use lockscope_core::run::event::kind;
+use lockscope_core::run::{NodeKind, Run, rules_behind};
+use lockscope_core::sim::{Event, EventId, What};
+use lockscope_core::systems::{Basis, RESOURCE_RULES, Registry, Rule, SettingKind};
+use lockscope_narrate as narrate;
 
 use crate::support;
 
@@ -47,7 +48,7 @@ fn what_is_called_recorded_is_in_a_recording_of_that_server() {
 }
 
 /// Whether the event is a server's decision: a reply, or testimony about its locks and cells.
-fn is_decided(run: &Run, event: &Event<lockscope::judge::Testimony>) -> bool {
+fn is_decided(run: &Run, event: &Event<lockscope_core::judge::Testimony>) -> bool {
     let by = run.names().node(event.node).kind;
     let asked = matches!(event.what, What::Send(_, Some(_)));
     let serves = matches!(by, NodeKind::Service | NodeKind::Resource | NodeKind::Gateway);

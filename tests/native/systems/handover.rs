@@ -6,10 +6,10 @@
 use std::ops::RangeInclusive;
 
 use expect_test::expect_file;
-use lockscope::judge::Testimony;
-use lockscope::run::{NodeKind, Run, event, node_ids};
-use lockscope::sim::{Event, MessageInfo, Micros, ProcId};
-use lockscope::systems::{Body, Registry};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{NodeKind, Run, event, node_ids};
+use lockscope_core::sim::{Event, MessageInfo, Micros, ProcId};
+use lockscope_core::systems::{Body, Registry};
 
 use crate::support::{Case, counters};
 

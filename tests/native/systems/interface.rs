@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::judge::{LockId, OwnEvent, Testimony, Token};
-use lockscope::run::{Run, compile, event};
-use lockscope::sim::{Micros, ProcId};
-use lockscope::systems::COMMON;
-use lockscope::{diagram, narrate};
+use lockscope_core::judge::{LockId, OwnEvent, Testimony, Token};
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::systems::COMMON;
+use lockscope_diagram as diagram;
+use lockscope_narrate as narrate;
 
 use super::pretend_system::registry;
 use crate::support::{self, counters, race};

@@ -1,12 +1,13 @@
 //! The partitioned queue: A and B put their deposits into it, and both offer to consume.
 
-use lockscope::judge::LockId;
-use lockscope::lesson::cells_at_end;
-use lockscope::run::perspective::Perspective;
-use lockscope::run::{NodeKind, Run, compile, event, rules_behind};
-use lockscope::sim::{EventId, Micros, ProcId};
-use lockscope::systems::{Fact, Registry};
-use lockscope::{diagram, narrate};
+use lockscope_core::judge::LockId;
+use lockscope_core::run::perspective::Perspective;
+use lockscope_core::run::{NodeKind, Run, compile, event, rules_behind};
+use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::systems::{Fact, Registry};
+use lockscope_diagram as diagram;
+use lockscope_lesson::cells_at_end;
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, Draws, count, seeds, sentences, world_at};
 

@@ -1,10 +1,10 @@
 //! Tests of PostgreSQL in scenarios: advisory locks, sessions, the pool, failover and cells.
 
-use lockscope::judge::CellId;
-use lockscope::narrate;
-use lockscope::run::compile;
-use lockscope::sim::Micros;
-use lockscope::systems::{Fact, Registry, TableRow};
+use lockscope_core::judge::CellId;
+use lockscope_core::run::compile;
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::{Fact, Registry, TableRow};
+use lockscope_narrate as narrate;
 
 use crate::support::postgres::{assert_shows, database, deposits};
 use crate::support::{Case, Draws, count, seeds, world_at};
@@ -197,7 +197,7 @@ fn a_standby_takes_over_with_the_rows_but_without_the_locks() {
     let late = || case().client("client-b", "3s", &IN_SESSION.replace('$', "20")).edits(failover);
     late().shows("accept standby value 130");
     late().edits("drop postgres>standby#1").shows("balance == 120 and lost_updates == 1");
-    let result = |edits| lockscope::narrate::headline(&case().edits(edits).run()).word;
+    let result = |edits| lockscope_narrate::headline(&case().edits(edits).run()).word;
     assert_eq!(result("at 9s fail-over postgres to standby"), "Safe.");
     assert_eq!(
         result("drop postgres>standby#2; at 9s fail-over postgres to standby"),

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use lockscope::judge::Testimony;
-use lockscope::run::{Run, compile};
-use lockscope::search::CrashSearch;
-use lockscope::systems::Registry;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Run, compile};
+use lockscope_core::search::CrashSearch;
+use lockscope_core::systems::Registry;
 
 use crate::support::postgres::{assert_shows, database, deposits};
 use crate::support::{Case, count};

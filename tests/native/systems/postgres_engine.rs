@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use lockscope::judge::Mode::{self, Exclusive, Shared};
-use lockscope::systems::postgres::engine::{
+use lockscope_core::judge::Mode::{self, Exclusive, Shared};
+use lockscope_core::systems::postgres::engine::{
     AdvisoryKey, Database, Expr, Function, Isolation, OnConflict, Progress, Query, Scope,
     SequenceId, SessionId, SqlState, Statement, TableDef, TableId, Value,
 };

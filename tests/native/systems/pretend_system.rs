@@ -1,20 +1,22 @@
 //! Tests that a new system needs only its own file and one registry line. This file defines the
 //! system, and `registry` registers it.
 
-use lockscope::judge::{
+use lockscope_core::judge::{
     BeliefEnd, EventMark, EventSpec, Grant, LockId, MarkIcon, MarkTone, Mode, OwnEvent, Testimony,
     TruthEnd, Weight,
 };
-use lockscope::run::perspective::Perspective;
-use lockscope::run::{Run, ScenarioError, compile};
-use lockscope::sim::{
+use lockscope_core::run::perspective::Perspective;
+use lockscope_core::run::{Run, ScenarioError, compile};
+use lockscope_core::sim::{
     Actor, Clocks, ConnId, CrashKind, Cx, EventId, Flow, Micros, Outcome, ProcId, Waiting, What,
 };
-use lockscope::systems::{
+use lockscope_core::systems::{
     Body, ClientCx, Example, Fact, LockCall, LockClient, Locks, Piece, Registry, ServerSpec,
     Setting, SettingKind, Settings, System,
 };
-use lockscope::{diagram, lesson, narrate};
+use lockscope_diagram as diagram;
+use lockscope_lesson as lesson;
+use lockscope_narrate as narrate;
 use serde_json::{Value, json};
 
 use crate::support::{counters, race};

@@ -1,7 +1,7 @@
 //! Kubernetes' leader election and the DynamoDB lock client, on their store of conditional records.
 
-use lockscope::narrate;
-use lockscope::sim::Micros;
+use lockscope_core::sim::Micros;
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, Draws, count, counters, nth_event, seeds, sentences, when};
 

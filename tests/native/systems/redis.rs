@@ -19,7 +19,7 @@ fn by_the_book_two_clients_take_turns() {
     assert_eq!((v.grants, v.overlap_us, v.double_grant, v.corruption), (2, 0, 0, 0));
     assert_eq!((v.broken_promises, v.false_expiry, v.foreign_release, v.stalled), (0, 0, 0, 0));
     assert!(run.judgement.metrics.failed_attempts > 0);
-    assert!(lockscope::narrate::log(&run).contains("Redis"));
+    assert!(lockscope_narrate::log(&run).contains("Redis"));
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Tests of the Redis commands that programs write by name.
 
-use lockscope::judge::IntervalKind;
-use lockscope::narrate::log;
-use lockscope::run::Run;
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::run::Run;
+use lockscope_narrate::log;
 
 use crate::run::blocks::{alone, is_refused};
 use crate::support::{Case, counters};

@@ -1,9 +1,9 @@
 //! Tests of Redis replication and failover: replication lag, promotion, and the limits of a
 //! client's knowledge.
 
-use lockscope::judge::IntervalKind;
-use lockscope::run::{Run, compile, event};
-use lockscope::systems::{Fact, Piece, Registry};
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::systems::{Fact, Piece, Registry};
 
 use crate::support::{Case, counters};
 
@@ -38,7 +38,7 @@ fn arrived(run: &Run, name: &str) -> usize {
 
 /// Whether a node's facts contain `words` at the end of the run.
 fn shows(run: &Run, node: &str, words: &str) -> bool {
-    let last = lockscope::sim::EventId(run.record.events.len() as u32 - 1);
+    let last = lockscope_core::sim::EventId(run.record.events.len() as u32 - 1);
     let node = run.names().find(node).expect("it is there");
     run.world_at(last).facts(node).iter().any(|fact| match fact {
         Fact::Row { value, .. } => value.contains(&Piece::Word(match words {
@@ -79,7 +79,7 @@ fn a_lock_that_no_replica_has_is_granted_twice() {
     assert!(run.edit_events.iter().all(Option::is_some));
     // Both clients were notified and switched to the new master.
     assert_eq!(arrived(&run, "+switch-master"), 2);
-    let log = lockscope::narrate::log(&run);
+    let log = lockscope_narrate::log(&run);
     assert!(log.contains("Redis B takes over from Redis A"), "{log}");
     assert!(log.contains("Redis B has no copy of Client A's lock"), "{log}");
 }
@@ -335,8 +335,8 @@ fn orders_that_nobody_can_carry_out_are_errors_that_say_why() {
 
 #[test]
 fn orders_read_back_as_they_print_and_go_through_a_link() {
-    use lockscope::run::parse_edit;
-    use lockscope::sim::Micros;
+    use lockscope_core::run::parse_edit;
+    use lockscope_core::sim::Micros;
     let nodes = ["client-a", "redis-a", "redis-b"];
     for text in ["at 4s fail-over redis-a to redis-b", "at 4s evict redis-a lock"] {
         let edit = parse_edit(text, &nodes).expect("it is in the grammar");

@@ -1,11 +1,11 @@
 //! Tests of Redlock on simulated masters. They examine its safety assumptions one at a time.
 
-use lockscope::judge::{IntervalKind, Testimony};
-use lockscope::run::{Run, compile};
-use lockscope::sim::{Micros, Purpose, keyed, up_to};
-use lockscope::systems::Registry;
-use lockscope::systems::redis::PROFILES;
-use lockscope::systems::redis::redlock::{drift, quorum, validity};
+use lockscope_core::judge::{IntervalKind, Testimony};
+use lockscope_core::run::{Run, compile};
+use lockscope_core::sim::{Micros, Purpose, keyed, up_to};
+use lockscope_core::systems::Registry;
+use lockscope_core::systems::redis::PROFILES;
+use lockscope_core::systems::redis::redlock::{drift, quorum, validity};
 
 use crate::support::redis::{assert_one_holder, random_fault};
 use crate::support::{Case, counters, replaying, seeds, stream};

@@ -1,11 +1,11 @@
 //! Tests of the validity time that each Redlock library computes. A reference model here uses the
 //! same replies, independently of the simulated client.
 
-use lockscope::judge::{Interval, IntervalKind, Testimony, Token};
-use lockscope::run::Run;
-use lockscope::sim::{MessageInfo, Micros, ProcId};
-use lockscope::systems::redis::PROFILES;
-use lockscope::systems::{Body, Fact, Registry};
+use lockscope_core::judge::{Interval, IntervalKind, Testimony, Token};
+use lockscope_core::run::Run;
+use lockscope_core::sim::{MessageInfo, Micros, ProcId};
+use lockscope_core::systems::redis::PROFILES;
+use lockscope_core::systems::{Body, Fact, Registry};
 
 use crate::support::{Case, Draws, counters, replaying, seeds};
 

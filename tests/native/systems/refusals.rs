@@ -1,10 +1,10 @@
 //! Tests of refused requests on each system: the deciding node, the program's outcome, and the
 //! narrated reason.
 
-use lockscope::judge::{Ask, IntervalKind, Reason, Testimony};
-use lockscope::narrate::{headline, log, waits, why_text};
-use lockscope::run::{NodeKind, Run, event};
-use lockscope::sim::{Event, EventId, Micros, Outcome};
+use lockscope_core::judge::{Ask, IntervalKind, Reason, Testimony};
+use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::sim::{Event, EventId, Micros, Outcome};
+use lockscope_narrate::{headline, log, waits, why_text};
 
 use crate::support::{Case, when};
 

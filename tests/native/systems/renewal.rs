@@ -1,8 +1,8 @@
 //! Tests of correct and careless renewal and release, and of a client's reaction to a lost lock.
 //! Each kind of failure from the public reports also has a run here.
 
-use lockscope::judge::Verdict;
-use lockscope::run::event;
+use lockscope_core::judge::Verdict;
+use lockscope_core::run::event;
 
 use crate::support::{Case, count, lines, race, when};
 
@@ -37,7 +37,7 @@ fn corruption_comes_after_a_renewal_that_was_accepted_a_second_ago() {
     let run = case.run();
     let v = &run.judgement.verdict;
     assert_eq!(when(&run, "extend", "lock-service", 4).0, 12_350_000);
-    assert_eq!((v.corruption, v.lost_updates), (1, 1), "{}", lockscope::narrate::log(&run));
+    assert_eq!((v.corruption, v.lost_updates), (1, 1), "{}", lockscope_narrate::log(&run));
     let v = case.edits("set resource.check token").verdict();
     assert_eq!((counts(&v), v.harmed()), ((0, 1, 0), false));
 }
@@ -170,7 +170,7 @@ fn a_careless_release_ends_anothers_lock() {
     let v = &run.judgement.verdict;
     // B's release is careless too, and removes C's lock.
     assert_eq!((v.foreign_release, v.double_grant, v.broken_promises), (2, 1, 2));
-    assert!(v.overlap_us > 0 && v.corruption > 0, "{}", lockscope::narrate::log(&run));
+    assert!(v.overlap_us > 0 && v.corruption > 0, "{}", lockscope_narrate::log(&run));
     assert_eq!(count(&run, "remove"), 2);
     let v = unconditional("correct").verdict();
     assert_eq!((v.foreign_release, v.double_grant, v.corruption), (0, 0, 0));
@@ -188,7 +188,7 @@ fn get_then_del_has_room_for_an_expiry_in_between() {
     };
     let run = case("get-then-del").run();
     let v = &run.judgement.verdict;
-    assert_eq!((v.foreign_release, v.double_grant), (1, 1), "{}", lockscope::narrate::log(&run));
+    assert_eq!((v.foreign_release, v.double_grant), (1, 1), "{}", lockscope_narrate::log(&run));
     assert_eq!((count(&run, "ask-holder"), count(&run, "remove")), (3, 1));
     assert_eq!(case("correct").verdict().foreign_release, 0);
 }
@@ -258,9 +258,9 @@ fn resurrection(rule: &str) -> Case {
 fn a_careless_renewal_hides_that_another_was_there() {
     let run = resurrection("careless").run();
     let v = &run.judgement.verdict;
-    assert_eq!((v.silent_reacquire, v.grants), (1, 3), "{}", lockscope::narrate::log(&run));
+    assert_eq!((v.silent_reacquire, v.grants), (1, 3), "{}", lockscope_narrate::log(&run));
     assert_eq!((counts(v), v.lost_updates, v.loss_unreported), ((1, 0, 1), 1, 1));
-    let told = lockscope::narrate::log(&run);
+    let told = lockscope_narrate::log(&run);
     assert!(told.contains("without being asked"), "{told}");
     // A's release names the old grant, but still ends the recreated lease.
     assert_eq!(count(&run, "free"), 2);
@@ -315,9 +315,9 @@ fn the_inspector_says_which_rule_a_belief_rests_on() {
     let said = |case: Case| {
         let run = case.run();
         let believed = run.record.events.iter().position(|e| event::kind(e) == "believe");
-        let event = lockscope::sim::EventId(believed.expect("it believes") as u32 + 1);
+        let event = lockscope_core::sim::EventId(believed.expect("it believes") as u32 + 1);
         let client = run.names().find("client-a").expect("it exists");
-        let beliefs = lockscope::narrate::beliefs(&run, &run.world_at(event), client);
+        let beliefs = lockscope_narrate::beliefs(&run, &run.world_at(event), client);
         beliefs.into_iter().map(|b| b.words).collect::<Vec<_>>().join(" ")
     };
     let case = || Case::new(&[]).client("client-a", "0s", "acquire; work 5s; check; release");

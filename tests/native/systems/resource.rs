@@ -1,8 +1,8 @@
 //! Tests of every resource check, and of the stale writes that each check lets through.
 
-use lockscope::judge::{IntervalKind, Verdict};
-use lockscope::run::{compile, event};
-use lockscope::systems::Registry;
+use lockscope_core::judge::{IntervalKind, Verdict};
+use lockscope_core::run::{compile, event};
+use lockscope_core::systems::Registry;
 
 use crate::support::{Case, count, lines, when};
 
@@ -92,7 +92,7 @@ fn a_mark_is_kept_for_each_lock_and_tokens_of_another_lock_are_not_compared() {
     case.scenario.locks.push("other".into());
     let lock = Some("other".to_string());
     let cells = [("z".to_string(), 0)].into();
-    let ledger = lockscope::run::ResourceSpec { label: None, cells, lock };
+    let ledger = lockscope_core::run::ResourceSpec { label: None, cells, lock };
     case.scenario.resources.insert("ledger".into(), ledger);
     let v = case.verdict();
     assert_eq!((v.legit_rejected, stale(&v)), (0, (0, 0, 0)));
@@ -155,7 +155,7 @@ fn a_claim_is_needed_where_claims_are_checked_and_a_newer_one_shuts_the_older_ou
     assert_eq!((count(&run, "mark"), count(&run, "accept")), (2, 1));
     // A claim touches no cell, so it creates no version and cannot be a lost update.
     assert_eq!(run.judgement.verdict.corruption + run.judgement.verdict.torn_sections, 0);
-    let told = lockscope::narrate::log(&run);
+    let told = lockscope_narrate::log(&run);
     assert!(told.contains("Client A claims the data with token 41."), "{told}");
     assert!(
         told.contains("The resource records Client B's claim and now rejects any token below 42.")
@@ -174,7 +174,7 @@ fn where_the_last_claim_counts_a_value_need_not_be_higher_than_the_one_before() 
     let v = random("last-claim", lower);
     assert_eq!((stale(&v), v.legit_rejected, v.harmed()), ((0, 1, 0), 0, false));
     let run = claiming(late("last-claim")).set("lease.token", "random").seed(lower).run();
-    let told = lockscope::narrate::log(&run);
+    let told = lockscope_narrate::log(&run);
     assert!(told.contains("accepts only token") && told.contains("the current claim."), "{told}");
 }
 
@@ -186,7 +186,7 @@ fn a_claim_goes_to_every_resource_that_the_lock_guards() {
         "acquire; claim; write x = 1; write z = 1; release",
     );
     let cells = [("z".to_string(), 0)].into();
-    let ledger = lockscope::run::ResourceSpec { label: None, cells, lock: None };
+    let ledger = lockscope_core::run::ResourceSpec { label: None, cells, lock: None };
     case.scenario.resources.insert("ledger".into(), ledger);
     let run = case.run();
     assert_eq!((count(&run, "mark"), count(&run, "accept"), count(&run, "reject")), (2, 2, 0));
@@ -202,7 +202,7 @@ fn a_session_check_speaks_of_the_past_where_lock_and_data_are_two_stores() {
     let run = case.run();
     assert_eq!(count(&run, "inquire"), 4);
     let v = &run.judgement.verdict;
-    assert_eq!((stale(v), v.corruption), ((1, 0, 0), 1), "{}", lockscope::narrate::log(&run));
+    assert_eq!((stale(v), v.corruption), ((1, 0, 0), 1), "{}", lockscope_narrate::log(&run));
     // Random tokens suffice here, because the service knows their owners.
     let v = late("session").set("lease.token", "random").seed(6).verdict();
     assert_eq!((stale(&v), v.harmed()), ((0, 1, 0), false));
@@ -212,7 +212,7 @@ fn a_session_check_speaks_of_the_past_where_lock_and_data_are_two_stores() {
 fn a_resource_that_cannot_ask_the_service_refuses() {
     let case = late("session").edits("at 13s crash lock-service");
     let run = case.run();
-    let told = lockscope::narrate::log(&run);
+    let told = lockscope_narrate::log(&run);
     assert_eq!(stale(&run.judgement.verdict).0, 0, "{told}");
     assert!(told.contains("the lock service did not reply"), "{told}");
 }
@@ -252,7 +252,7 @@ fn a_gateway_has_a_gap_of_its_own_unless_it_lets_one_through_at_a_time() {
     assert_eq!((stale(&v), v.corruption, v.lost_updates), ((1, 0, 0), 1, 1));
     let run = case("serial").run();
     let v = &run.judgement.verdict;
-    assert!(!v.harmed(), "{}", lockscope::narrate::log(&run));
+    assert!(!v.harmed(), "{}", lockscope_narrate::log(&run));
     // A serial gateway that times out has the same gap, because the write's outcome is unknown.
     let impatient = case("serial").set("request.timeout", "2s").verdict();
     assert_eq!((impatient.stale_accepted, impatient.corruption), (1, 1));
@@ -337,7 +337,7 @@ fn an_optimistic_retry_is_a_new_section_even_under_a_lock() {
             .client("client-c", "20ms", retry);
         let run = case.run();
         let v = &run.judgement.verdict;
-        assert!(!v.harmed(), "{}", lockscope::narrate::log(&run));
+        assert!(!v.harmed(), "{}", lockscope_narrate::log(&run));
         assert!(count(&run, "reject") > 0, "somebody had to try again");
         assert_eq!((v.invariant_broken, count(&run, "accept")), (Some(0), 3));
     }
@@ -393,7 +393,7 @@ fn a_token_that_is_read_later_may_be_the_number_of_the_newer_holder() {
         .filter_map(|e| event::token(&run.record, e))
         .map(|t| t.0)
         .collect();
-    assert_eq!(tokens, [42, 42], "{}", lockscope::narrate::log(&run));
+    assert_eq!(tokens, [42, 42], "{}", lockscope_narrate::log(&run));
     let v = &run.judgement.verdict;
     assert_eq!((v.token_regress, v.stale_accepted, v.corruption), (Some(1), 1, 1));
 }
@@ -404,8 +404,8 @@ fn what_lies_between_check_and_write_is_shown() {
     case.edits = lines("");
     let run = case.run();
     let admitted = run.record.events.iter().position(|e| event::kind(e) == "admit").expect("one");
-    let world = run.world_at(lockscope::sim::EventId(admitted as u32));
-    let knows = lockscope::narrate::knows(&run, &world);
+    let world = run.world_at(lockscope_core::sim::EventId(admitted as u32));
+    let knows = lockscope_narrate::knows(&run, &world);
     let resource = knows.last().expect("the resource stands last");
     let line = ("checked, not written".to_string(), "Client A x = 90".to_string());
     assert!(resource.lines.contains(&line), "{:?}", resource.lines);
@@ -438,7 +438,7 @@ fn a_copy_of_a_write_is_checked_like_any_other_and_leaves_nothing_open() {
     ] {
         let run = copied(check, order);
         let counted = (count(&run, "accept"), count(&run, "reject"));
-        let told = lockscope::narrate::log(&run);
+        let told = lockscope_narrate::log(&run);
         assert_eq!(counted, (accepted, rejected), "{check} {order}: {told}");
         let v = &run.judgement.verdict;
         assert_eq!((v.stale_pending, v.torn_sections), (0, 0), "{check} {order}: {told}");
@@ -475,7 +475,7 @@ fn a_resource_turns_to_the_next_server_when_one_does_not_answer_or_is_out_of_the
     ] {
         let run = case().edits(edits).run();
         let v = &run.judgement.verdict;
-        let log = lockscope::narrate::log(&run);
+        let log = lockscope_narrate::log(&run);
         assert_eq!((v.grants, v.legit_rejected), (1, 0), "{edits}: {v:?}\n{log}");
         assert!(log.contains("ZooKeeper B"), "{edits}");
     }

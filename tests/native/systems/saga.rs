@@ -3,7 +3,7 @@
 //! Each step is an entry in another service, and its compensation is a second entry there. The
 //! money in the account is `balance - debit + undo_debit`.
 
-use lockscope::run::ResourceSpec;
+use lockscope_core::run::ResourceSpec;
 
 use crate::support::Case;
 

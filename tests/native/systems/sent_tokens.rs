@@ -1,10 +1,10 @@
 //! Tests of the `send` edit, which lets the learner send a token straight to a resource.
 
-use lockscope::diagram::{Layout, Shape, layout};
-use lockscope::judge::Testimony;
-use lockscope::narrate;
-use lockscope::run::{Run, parse_edit};
-use lockscope::sim::{EventId, What};
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Run, parse_edit};
+use lockscope_core::sim::{EventId, What};
+use lockscope_diagram::{Layout, Shape, layout};
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, Draws, race, seeds};
 
@@ -77,7 +77,8 @@ fn it_changes_no_cell_and_gives_the_judge_nothing_to_judge() {
     assert_eq!(compared(&with), [(7, true)]);
     assert_eq!(with.judgement.verdict, without.judgement.verdict);
     let accepted = |run: &Run| {
-        let is = |e: &&_| matches!(lockscope::sim::Event::note(*e), Some(Testimony::Accept(..)));
+        let is =
+            |e: &&_| matches!(lockscope_core::sim::Event::note(*e), Some(Testimony::Accept(..)));
         run.record.events.iter().filter(is).count()
     };
     assert_eq!(accepted(&with), accepted(&without));
@@ -116,7 +117,7 @@ fn a_resource_that_is_down_hears_nothing_and_a_paused_one_later() {
 
 #[test]
 fn each_lock_has_a_mark_of_its_own() {
-    let ledger = lockscope::run::ResourceSpec {
+    let ledger = lockscope_core::run::ResourceSpec {
         label: None,
         cells: [("y".to_string(), 0)].into(),
         lock: Some("other".into()),
@@ -152,9 +153,10 @@ fn it_is_told_in_words_and_a_wrong_one_is_an_error_with_its_place() {
         assert_eq!(error.at, at, "{text}: {error}");
     }
     let case = Case::new(&[]).client("client-a", "0s", "sleep 1s");
-    let registry = lockscope::systems::Registry::standard();
+    let registry = lockscope_core::systems::Registry::standard();
     let edits = ["at 1s send lock-service 42".to_string()];
-    let errors = lockscope::run::compile(&case.scenario, &edits, &registry).expect_err("no mark");
+    let errors =
+        lockscope_core::run::compile(&case.scenario, &edits, &registry).expect_err("no mark");
     assert_eq!((errors[0].place.at, errors.len()), (11, 1));
     assert!(errors[0].message.contains("`resource`"), "{}", errors[0].message);
 }

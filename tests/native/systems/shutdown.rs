@@ -1,7 +1,7 @@
 //! A client's orderly shutdown: what each library does when it closes, and the words for it.
 
-use lockscope::narrate;
-use lockscope::sim::Micros;
+use lockscope_core::sim::Micros;
+use lockscope_narrate as narrate;
 
 use crate::support::{Case, count, counters, seeds, sentences, when};
 

@@ -1,7 +1,7 @@
 //! Tests of one simulated ZooKeeper server, driven through raw connections.
 
-use lockscope::sim::Micros;
-use lockscope::systems::zookeeper::{
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::zookeeper::{
     AddWatch, Change, Code, CreateMode, Password, Reply, Request, WatchKind,
 };
 
@@ -268,7 +268,7 @@ fn who_has_seen_more_than_a_server_is_turned_away_without_an_answer() {
     zoo.hang_up(0, 0);
     zoo.forget();
     let (session, password) = zoo.session(0);
-    let seen = lockscope::systems::zookeeper::Zxid(zoo.seen(0).0 + 1);
+    let seen = lockscope_core::systems::zookeeper::Zxid(zoo.seen(0).0 + 1);
     let timeout = Micros::from_secs(5);
     zoo.say(0, 0, Request::Connect { session: Some((session, password)), timeout, seen });
     zoo.settle();

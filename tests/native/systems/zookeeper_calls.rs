@@ -1,6 +1,6 @@
 //! Programs that make ZooKeeper's own calls.
 
-use lockscope::judge::Testimony;
+use lockscope_core::judge::Testimony;
 
 use crate::support::{Case, counters, seeds, stream};
 

@@ -1,8 +1,8 @@
 //! Tests of several ZooKeeper servers under faults, driven through raw connections.
 
-use lockscope::judge::Testimony;
-use lockscope::sim::Micros;
-use lockscope::systems::zookeeper::{Change, CreateMode, Reply, Request};
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::zookeeper::{Change, CreateMode, Reply, Request};
 
 use super::zookeeper::{TICK, events};
 use crate::support::zookeeper::{Heard, Zoo, children, create, delete, draws, exists, path, set};
@@ -363,7 +363,7 @@ fn whatever_happens_nobody_holds_beside_another_and_nothing_that_was_answered_is
 fn a_connection_between_servers_that_breaks_is_mended_wherever_it_does() {
     for (from, to) in [(0, 2), (2, 0), (0, 1), (1, 0)] {
         for number in 1..16 {
-            let start = |start: &mut lockscope::systems::zookeeper::Start| {
+            let start = |start: &mut lockscope_core::systems::zookeeper::Start| {
                 start.timing.sync_limit = 2;
                 start.installed = [(path("/locks"), 0)].into();
             };

@@ -1,10 +1,10 @@
 //! Tests of the ZooKeeper lock recipe: its requests, its order and its wake-ups.
 
-use lockscope::judge::Testimony;
-use lockscope::run::{Run, compile, event};
-use lockscope::sim::Micros;
-use lockscope::systems::Registry;
-use lockscope::systems::zookeeper::PROFILES;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::Registry;
+use lockscope_core::systems::zookeeper::PROFILES;
 
 use crate::support::zookeeper::standalone;
 use crate::support::{Case, Draws, seeds, sentences, waits, when};
@@ -24,7 +24,7 @@ pub fn three(program: &str) -> Case {
 
 /// The send time, sender and name of every message.
 fn wire(run: &Run) -> Vec<(u64, u16, &'static str)> {
-    let sent = |m: &lockscope::sim::MessageInfo<lockscope::systems::Body>| {
+    let sent = |m: &lockscope_core::sim::MessageInfo<lockscope_core::systems::Body>| {
         (run.record.event(m.sent).at.0, m.from.0, m.body.name)
     };
     run.record.messages.iter().map(sent).collect()

@@ -1,6 +1,6 @@
 //! Tests of the known mistakes in the ZooKeeper lock recipe.
 
-use lockscope::sim::Micros;
+use lockscope_core::sim::Micros;
 
 use super::zookeeper_lock::{WORK, named, three};
 use crate::support::zookeeper::standalone;

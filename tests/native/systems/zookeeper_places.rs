@@ -1,7 +1,7 @@
 //! Tests of client-side rules for ZooKeeper queue entries: read-write lock pairs, remembered names,
 //! and a client's own orphans. The judge must not blame the service for their effects.
 
-use lockscope::sim::Micros;
+use lockscope_core::sim::Micros;
 
 use crate::support::zookeeper::standalone;
 use crate::support::{Case, sentences, waits, when};
@@ -62,7 +62,7 @@ fn a_lock_that_a_client_takes_by_its_own_rule_is_not_laid_at_the_door_of_the_ser
         let v = &run.judgement.verdict;
         assert_eq!((v.double_grant, v.broken_promises, v.corruption), (0, 0, 1), "{v:?}");
         assert!(v.overlap_us >= 1_000_000);
-        let log = lockscope::narrate::log(&run);
+        let log = lockscope_narrate::log(&run);
         assert!(log.contains("Client B assumes that it holds the lock"), "{log}");
         assert!(log.contains("Client B is not the holder"), "{log}");
         assert!(!log.contains("still entitled"), "{log}");
@@ -129,7 +129,7 @@ fn a_create_that_is_tried_again_keeps_its_letters() {
         .client("client-a", "0s", &[WORK, "; ", WORK].concat())
         .edits("drop client-a>zk-a#2")
         .run();
-    let log = lockscope::narrate::log(&run);
+    let log = lockscope_narrate::log(&run);
     let sent = log.lines().filter(|line| line.contains("create2 ") && !line.contains("is lost"));
     let letters: Vec<&str> =
         sent.filter_map(|line| line.split("/locks/lock/").nth(1)?.split('-').next()).collect();
@@ -149,7 +149,7 @@ fn a_client_that_waits_for_itself_says_so() {
         ]
     "#]]
     .assert_debug_eq(&words);
-    let log = lockscope::narrate::log(&run);
+    let log = lockscope_narrate::log(&run);
     assert!(log.contains("will notify Client A when Client A's own earlier queue entry"), "{log}");
 }
 

@@ -1,8 +1,8 @@
 //! Tests of a ZooKeeper client's session: its pings, its lost connections, and how long a holder believes.
 
-use lockscope::judge::{Ask, SessionState, Testimony};
-use lockscope::run::event;
-use lockscope::sim::{Micros, Outcome};
+use lockscope_core::judge::{Ask, SessionState, Testimony};
+use lockscope_core::run::event;
+use lockscope_core::sim::{Micros, Outcome};
 
 use super::zookeeper_lock::{STEPS, WORK, named, three, tokens};
 use crate::support::zookeeper::standalone;
@@ -117,7 +117,7 @@ fn a_client_that_servers_turn_away_does_not_take_its_session_for_over() {
             standalone().set("zookeeper.servers", "3").set("zookeeper.version", "zookeeper-3.9.3");
         let case = case.client("client-a", "0s", "acquire; work 60s; release").until("60s");
         let run = case.edits(dead).run();
-        let ends = |e: &lockscope::sim::Event<Testimony>| {
+        let ends = |e: &lockscope_core::sim::Event<Testimony>| {
             matches!(e.note(), Some(Testimony::Session(SessionState::Over)))
         };
         run.record.events.iter().any(ends)
@@ -256,7 +256,7 @@ fn a_silence_is_told_by_the_clock_that_counts_it() {
     // The leader's clock runs at double speed.
     let case = standalone().client("client-a", "0s", "acquire; work 50s; release");
     let edits = "at 1s rate zk-a 2; at 2s pause client-a for 40s";
-    let log = lockscope::narrate::log(&case.edits(edits).run());
+    let log = lockscope_narrate::log(&case.edits(edits).run());
     let line = log.lines().find(|line| line.contains("has not heard from")).expect("it ends");
     expect_test::expect![[r#"
         " 6.500 s  ZooKeeper A  ZooKeeper A has not heard from Client A's session for 11.75 s by its own clock. The session timeout is 10 s, so ZooKeeper A starts to expire the session."

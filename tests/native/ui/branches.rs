@@ -2,18 +2,17 @@
 
 use std::rc::Rc;
 
-use lockscope::narrate::Tone;
-use lockscope::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
-use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{
+use lockscope_core::run::{Divergence, EditNumber, MOST_EDITS, RunKey, event};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_narrate::Tone;
+use lockscope_state::action::{
     Against, DragAction, EditAction, PlaybackAction, SearchAction, StoryAction, WorkAction,
 };
-use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::model::{Comparison, Field, Number};
-use lockscope::ui::state::saved_work::SavedWork;
-use lockscope::ui::state::{Action, Destination, State};
-use lockscope::ui::strings;
+use lockscope_state::announcer::Announcement;
+use lockscope_state::faults::MenuChoice;
+use lockscope_state::model::{Comparison, Field, Number};
+use lockscope_state::saved_work::SavedWork;
+use lockscope_state::{Action, Destination, State, strings};
 
 use super::support::{after, race_in_workbench};
 use crate::support::{inject, released};
@@ -194,7 +193,7 @@ fn a_defence_is_compared_on_and_off_and_the_first_difference_is_where_the_resour
         let figures: Vec<&str> = comparison.figures().iter().map(|f| f.0.key).collect();
         assert!(figures.contains(&"stale_accepted") && !figures.contains(&"grants"), "{figures:?}");
         let [one, other] = comparison.pictures(460).expect("both are drawn");
-        let text = |e: &lockscope::diagram::Element| {
+        let text = |e: &lockscope_diagram::Element| {
             e.attributes.iter().find(|a| a.0 == "height").map(|a| a.1.clone())
         };
         assert_eq!(text(&one), text(&other), "one scale");
@@ -259,7 +258,7 @@ fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
     let name = |edits: &[&str]| {
         let edits = Rc::new(edits.iter().map(|e| e.to_string()).collect());
         let run_key = RunKey { edits, ..fixed.run_key() };
-        lockscope::ui::state::branches::name_of(&fixed.lesson, &run_key)
+        lockscope_state::branches::name_of(&fixed.lesson, &run_key)
     };
     let [one, two] = [own[0].as_str(), own[1].as_str()];
     for (edits, expected) in [

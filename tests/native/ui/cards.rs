@@ -1,9 +1,10 @@
 //! Tests of sorting cards: their validation in lesson files, and sorting them on the page.
 
-use lockscope::lesson::{self, Class};
-use lockscope::ui::state::Action;
-use lockscope::ui::state::action::{AnswerAction, StoryAction};
-use lockscope::ui::state::script::Content;
+use lockscope_lesson as lesson;
+use lockscope_lesson::Class;
+use lockscope_state::Action;
+use lockscope_state::action::{AnswerAction, StoryAction};
+use lockscope_state::script::Content;
 
 use super::support::open;
 use crate::support::released_text;

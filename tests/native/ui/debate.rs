@@ -1,14 +1,18 @@
 //! Tests of debates and design labels, in lesson files and on the page. Runs back each claim of a
 //! debate. A design earns its label by surviving attacks.
 
-use lockscope::documents::{self, RunLinks, Shell};
-use lockscope::judge::IntervalKind;
-use lockscope::lesson::{self, Lesson, RunOutcome};
-use lockscope::run::Run;
-use lockscope::sim::Micros;
-use lockscope::ui::state::action::{DebateAction, EditAction};
-use lockscope::ui::state::script::Content;
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_core::judge::IntervalKind;
+use lockscope_core::run::Run;
+use lockscope_core::sim::Micros;
+use lockscope_documents as documents;
+use lockscope_documents::RunLinks;
+use lockscope_lesson as lesson;
+use lockscope_lesson::{Lesson, RunOutcome};
+use lockscope_site::pages;
+use lockscope_site::pages::Shell;
+use lockscope_state::action::{DebateAction, EditAction};
+use lockscope_state::script::Content;
+use lockscope_state::{Action, Destination, State};
 
 use super::support::{open, spoilt};
 use crate::support::released;
@@ -219,11 +223,8 @@ fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
 #[test]
 fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks() {
     let lesson = lesson();
-    let page = documents::lesson_page(
-        &lesson,
-        None,
-        &Shell { style: "s.css", icon: "i.svg", home: "../" },
-    );
+    let page =
+        pages::lesson_page(&lesson, None, &Shell { style: "s.css", icon: "i.svg", home: "../" });
     for point in &lesson.debate {
         assert!(
             page.contains(&format!("<strong>{}</strong> {}", point.id, point.title)),
@@ -246,7 +247,9 @@ fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks()
     assert!(row(">All but “The resource compares versions”<").contains("falls off"));
     assert!(row(">The resource compares versions<").contains("<strong>stays</strong>"));
     let table = documents::debate(&lesson, RunLinks::Page).expect("it has one");
-    let table = documents::html(&table);
+    let table = pages::html(&table);
     assert!(table.contains("data-run=\"asleep\"") && table.contains("data-point=\"5\""), "{table}");
-    assert!(documents::debate(&Lesson { debate: Vec::new(), ..lesson }, RunLinks::Page).is_none());
+    let mut without = lesson;
+    without.debate.clear();
+    assert!(documents::debate(&without, RunLinks::Page).is_none());
 }

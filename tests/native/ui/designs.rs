@@ -1,14 +1,16 @@
 //! One lesson whose variants run on different systems, with different nodes.
 
-use lockscope::documents::{self, Shell};
-use lockscope::lesson::{self, Lesson};
-use lockscope::sim::ProcId;
-use lockscope::ui::state::action::{
+use lockscope_core::sim::ProcId;
+use lockscope_lesson as lesson;
+use lockscope_lesson::Lesson;
+use lockscope_site::pages;
+use lockscope_site::pages::Shell;
+use lockscope_state::action::{
     Against, EditAction, PageAction, PlaybackAction, SearchAction, SelectAction, WorkAction,
 };
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::saved_store::SavedStore;
-use lockscope::ui::state::{Action, State};
+use lockscope_state::address::Route;
+use lockscope_state::saved_store::SavedStore;
+use lockscope_state::{Action, State};
 
 use super::support::{after, next_slide, opened};
 use crate::support::storage::Browser;
@@ -93,7 +95,7 @@ fn every_design_is_checked_packed_told_and_printed() {
     assert_eq!(lesson::check(&lesson).failed, []);
     let packed = lesson::pack(&lesson);
     assert_eq!(lesson::pack(&lesson::unpack(&packed).expect("it unpacks")), packed);
-    let page = documents::lesson_page(&lesson, None, &Shell { style: "", icon: "", home: "" });
+    let page = pages::lesson_page(&lesson, None, &Shell { style: "", icon: "", home: "" });
     assert!(["Storage", "Redis", "Teller", "Bank"].iter().all(|label| page.contains(label)));
     let end = (0..3).fold(opened(lesson), |state, _| next_slide(&state));
     let ids: Vec<&str> = end.show.run.names().nodes.iter().map(|node| &*node.id).collect();

@@ -1,19 +1,18 @@
 //! Tests of dragging, nudging and typing the times in edits. Each change updates the run at once,
 //! is one undo step, and keeps the playhead.
 
-use lockscope::narrate::Tone;
-use lockscope::run::EditNumber;
-use lockscope::search::{Goal, NoThreshold};
-use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{DragAction, EditAction, PageAction, PlaybackAction};
-use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::drag::DragHandle;
-use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::model::{Field, Number, ThresholdResult};
-use lockscope::ui::state::number_field::{in_seconds, seconds};
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_core::run::EditNumber;
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_narrate::Tone;
+use lockscope_state::action::{DragAction, EditAction, PageAction, PlaybackAction};
+use lockscope_state::announcer::Announcement;
+use lockscope_state::drag::DragHandle;
+use lockscope_state::faults::MenuChoice;
+use lockscope_state::model::{Field, Number};
+use lockscope_state::number_field::{in_seconds, seconds};
+use lockscope_state::{Action, State};
 
-use super::support::{after, race_lesson};
+use super::support::after;
 use crate::support::inject;
 
 const LENGTH: Number = Number { edit: 0, span: EditNumber::Length };
@@ -65,7 +64,7 @@ trait PauseEnd {
     fn pause_end(&self) -> Micros;
 }
 
-impl PauseEnd for lockscope::ui::state::shown_run::ShownRun {
+impl PauseEnd for lockscope_state::shown_run::ShownRun {
     fn pause_end(&self) -> Micros {
         let value = |n| self.number(n).expect("the pause has both");
         value(START).plus(value(LENGTH))
@@ -130,7 +129,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
     let open = race();
     let told = open.show.head(open.show.decisions.iter().copied().find(|e| {
         let event = &open.show.run.record.events[*e as usize];
-        lockscope::run::event::kind(event) == "resume"
+        lockscope_core::run::event::kind(event) == "resume"
     }));
     let at = open.after(Action::Playback(PlaybackAction::GoTo(told.event)));
     let y = handle(&at, LENGTH).point.y;
@@ -251,44 +250,6 @@ fn seconds_read_back_as_they_are_shown() {
 }
 
 #[test]
-fn the_millisecond_that_decides_is_found_with_both_runs_and_the_arrow_that_swapped() {
-    let open = race();
-    let found = ThresholdResult::of(&open, 0).expect("the run has a pause");
-    let edge = found.edge.as_ref().expect("there is an edge");
-    // B's read arrives at 10.45 s. A's write leaves when the pause ends and takes 50 ms.
-    assert_eq!((edge.safe, edge.harmful), (Micros::from_millis(9_200), Micros::from_millis(9_201)));
-    let stale = found.stale.as_ref().expect("the write is stale before it does harm");
-    // B is granted the lock at 10.35 s.
-    assert_eq!(stale.harmful, Micros::from_millis(9_101));
-    expect_test::expect!["If the fault lasts 1 ms longer, Client A's write (balance = 90, token 41) comes after Client B's read of “balance” instead of before it."].assert_eq(&found.turned().unwrap_or_default());
-    assert_eq!(found.label, "the pause of Client A");
-    assert!(found.runs < 1_500, "{}", found.runs);
-    assert_eq!(found.pictures(430).map(|p| p.len()), Some(2));
-    for harmful in [false, true] {
-        let (edits, event) = found.place(harmful).expect("there is a run");
-        let shown = open.after(Action::Edit(EditAction::Open(found.variant, edits, event)));
-        assert_eq!(shown.show.run.judgement.verdict.harmed(), harmful);
-        assert!(shown.head.event >= Some(event) && shown.decided());
-        assert_eq!(shown.editing.past.len(), 1);
-    }
-}
-
-#[test]
-fn behind_the_check_harm_comes_only_between_too_late_and_rejected() {
-    let fixed = race().after(Action::Edit(EditAction::Defend(0)));
-    let found = ThresholdResult::of(&fixed, 0).expect("the run has a pause");
-    // B reads without its token; from 9.201 s to 11.3 s the late write lands before B's own.
-    assert!(found.no_harm.is_none());
-    let edge = found.edge.as_ref().expect("there is an edge");
-    assert_eq!((edge.goal, edge.harmful), (Goal::Harm, Micros::from_millis(9_201)));
-    assert!(found.pictures(430).is_some());
-    // An edit without a duration has no threshold and no run to open.
-    let none = ThresholdResult::of(&fixed, 1).expect("an answer");
-    assert!(matches!(none.no_harm, Some(NoThreshold::NoLength)));
-    assert!(none.edge.is_none() && none.pictures(430).is_none() && none.place(true).is_none());
-}
-
-#[test]
 fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
     let open = race();
     let (a, service, resource) = (ProcId(0), ProcId(2), ProcId(3));
@@ -331,22 +292,4 @@ fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
     }
     assert!(tried > 100, "{tried}");
     assert!(open.offers("pause") && !open.offers("drop"), "the lesson says what it offers");
-}
-
-#[test]
-fn whatever_has_a_length_has_its_edge() {
-    for (variant, label) in [
-        ("partition", "Length of the cut"),
-        ("delayed", "Length of the delay of message 2 from Client A to the resource"),
-        ("frozen", "Length of the pause of Client A"),
-    ] {
-        let place = Destination { variant: Some(variant.into()), ..Destination::default() };
-        let state = State::open(race_lesson(), &place).expect("it runs");
-        let found = ThresholdResult::of(&state, 0).expect("an answer");
-        assert_eq!(format!("Length of {}", found.label), label);
-        let edge = found.edge.as_ref().expect("each of these does harm from some length on");
-        assert!(!edge.safe_run.judgement.verdict.harmed(), "{variant}");
-        assert!(edge.harmful_run.judgement.verdict.harmed(), "{variant}");
-        assert!(found.turned().is_some() && found.pictures(430).is_some(), "{variant}");
-    }
 }

@@ -1,19 +1,20 @@
 //! Links and saved work stay with the edition that they were made on.
 
-use lockscope::lesson::Lesson;
-use lockscope::sim::Micros;
-use lockscope::ui::state::action::{EditAction, PlaybackAction};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::saved_key::SavedKey;
-use lockscope::ui::state::saved_store::{SavedStore, StorageStatus, TextStorage, import_summary};
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_core::sim::Micros;
+use lockscope_state::action::{EditAction, PlaybackAction};
+use lockscope_state::address::Route;
+use lockscope_state::saved_key::SavedKey;
+use lockscope_state::saved_store::{SavedStore, StorageStatus, TextStorage, import_summary};
+use lockscope_state::{Action, Destination, State};
 
 use super::support::{opened, race, race_in_workbench, race_lesson};
 use crate::support::storage::Browser;
 
 /// Opens one of three editions.
 fn edition(edition: u32) -> State {
-    opened(Lesson { edition, newest_edition: (edition < 3).then_some(3), ..race_lesson() })
+    let mut lesson = race_lesson();
+    (lesson.edition, lesson.newest_edition) = (edition, (edition < 3).then_some(3));
+    opened(lesson)
 }
 
 fn edited(state: &State, edit: &str) -> State {

@@ -1,18 +1,16 @@
 //! The core course is done by hand: its goals, its questions that ask why, and its exercises.
 
-use lockscope::lesson::{Level, NextLesson};
-use lockscope::ui::state::action::{
-    AnswerAction, DragAction, PlaybackAction, StoryAction, TaskAction,
-};
-use lockscope::ui::state::main_button::MainEffect;
-use lockscope::ui::state::model::{Field, View};
-use lockscope::ui::state::script::{Content, first_harm};
-use lockscope::ui::state::{Action, State};
 use lockscope_cluster::{Act, RowFault};
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_lesson::live::LiveValue;
+use lockscope_lesson::{Level, NextLesson};
+use lockscope_state::action::{AnswerAction, DragAction, PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::lesson_slides::of_lesson;
+use lockscope_state::main_button::MainEffect;
+use lockscope_state::model::{Field, View};
 use lockscope_state::row_menu::fault_groups;
+use lockscope_state::script::{Content, first_harm};
+use lockscope_state::{Action, State};
 
 use super::support::{after, next_slide, opened};
 use crate::support::lessons;

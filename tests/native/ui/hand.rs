@@ -1,19 +1,19 @@
 //! The learner's hand in a lesson: pausing, waking, the fix, the words and the link.
 
-use lockscope::diagram::{Mark, Shape};
-use lockscope::judge::Testimony;
-use lockscope::lesson::Level;
-use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{
+use lockscope_cluster::{Act, RowFault};
+use lockscope_core::judge::Testimony;
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_diagram::{Mark, Shape};
+use lockscope_homework::{Grade, grade_exercise};
+use lockscope_lesson::Level;
+use lockscope_state::action::{
     EditAction, PageAction, PlaybackAction, SelectAction, StoryAction, TaskAction,
 };
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::main_button::{MainButton, MainEffect};
-use lockscope::ui::state::model::View;
-use lockscope::ui::state::progress::Progress;
-use lockscope::ui::state::{Action, Destination, State};
-use lockscope_cluster::{Act, RowFault};
-use lockscope_homework::{Grade, grade_exercise};
+use lockscope_state::address::Route;
+use lockscope_state::main_button::{MainButton, MainEffect};
+use lockscope_state::model::View;
+use lockscope_state::progress::Progress;
+use lockscope_state::{Action, Destination, State};
 
 use super::support::{arrived, opened, race};
 use crate::cluster::support::buttons;

@@ -1,10 +1,10 @@
 //! Live numbers: a series of values is one change, and the lesson's value gives the lesson's run.
 
-use lockscope::lesson::live::LiveValue;
-use lockscope::sim::Micros;
-use lockscope::ui::state::action::DragAction;
-use lockscope::ui::state::model::Field;
-use lockscope::ui::state::{Action, State};
+use lockscope_core::sim::Micros;
+use lockscope_lesson::live::LiveValue;
+use lockscope_state::action::DragAction;
+use lockscope_state::model::Field;
+use lockscope_state::{Action, State};
 
 use super::support::{after, race};
 

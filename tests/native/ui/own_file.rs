@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use lockscope::lesson::{self, Lesson};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::own_file::{OwnFile, is_saved_work};
+use lockscope_lesson as lesson;
+use lockscope_lesson::Lesson;
+use lockscope_state::address::Route;
+use lockscope_state::own_file::{OwnFile, is_saved_work};
 
 use super::support::{opened, spoilt};
 
@@ -61,7 +62,7 @@ fn other_files_are_refused_with_a_reason() {
 
 #[test]
 fn an_exported_run_opens_with_its_keys_sorted() {
-    let export = lockscope::narrate::json(&crate::support::race().run()).to_string();
+    let export = lockscope_narrate::json(&crate::support::race().run()).to_string();
     let sorted: std::collections::BTreeMap<String, serde_json::Value> =
         serde_json::from_str(&export).unwrap();
     let (file, lesson) = read("run.json", &serde_json::to_vec(&sorted).unwrap());

@@ -1,16 +1,16 @@
 //! Native tests of the page: keyboard shortcuts and announcements.
 
-use lockscope::run::{FAULTS, MenuSlot};
-use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{
+use lockscope_core::run::{FAULTS, MenuSlot};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_state::action::{
     EditAction, PageAction, PlaybackAction, PresentAction, SelectAction, StoryAction,
 };
-use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::keyboard::{KeyCommand, Press, command_for};
-use lockscope::ui::state::model::{Act, DialogKind, Panel};
-use lockscope::ui::state::playhead::StepSize;
-use lockscope::ui::state::{Action, State};
+use lockscope_state::announcer::Announcement;
+use lockscope_state::faults::MenuChoice;
+use lockscope_state::keyboard::{KeyCommand, Press, command_for};
+use lockscope_state::model::{Act, DialogKind, Panel};
+use lockscope_state::playhead::StepSize;
+use lockscope_state::{Action, State};
 
 use super::support::{opened, race, race_in_workbench};
 use crate::support::{inject, released};
@@ -119,7 +119,7 @@ fn what_is_done_to_a_run_is_said_briefly() {
         let choice = match button.slot {
             MenuSlot::Instruction => MenuChoice::Instruction("write"),
             MenuSlot::Task => MenuChoice::Task("main".into()),
-            MenuSlot::ClockRate => MenuChoice::Rate(lockscope::sim::Ratio { num: 4, den: 5 }),
+            MenuSlot::ClockRate => MenuChoice::Rate(lockscope_core::sim::Ratio { num: 4, den: 5 }),
             MenuSlot::Link | MenuSlot::OneWay | MenuSlot::CutLink | MenuSlot::Message => {
                 MenuChoice::Peer(b)
             }

@@ -3,17 +3,18 @@
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use lockscope::lesson::{self, Lesson};
-use lockscope::run::Run;
-use lockscope::sandbox::{
+use lockscope_core::run::Run;
+use lockscope_core::sim::{Limit, Micros};
+use lockscope_editor::{CATALOGUE, Dialect, MarkKind, Word, insertion, notes};
+use lockscope_lesson as lesson;
+use lockscope_lesson::Lesson;
+use lockscope_lesson::sandbox::{
     Client, Incident, Job, PIECES, ProgramSetup, Setup, Step, Trouble, program_words, services,
     systems,
 };
-use lockscope::sim::{Limit, Micros};
-use lockscope::ui::state::action::{EditAction, WorkAction};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::{Action, State};
-use lockscope_editor::{CATALOGUE, Dialect, MarkKind, Word, insertion, notes};
+use lockscope_state::action::{EditAction, WorkAction};
+use lockscope_state::address::Route;
+use lockscope_state::{Action, State};
 
 use super::support::opened;
 use crate::support::{Draws, seeds};
@@ -66,10 +67,10 @@ fn any_steps_run_on_any_system_and_read_back_from_their_text() {
         }
         assert_eq!(Setup::parse(&setup.to_string()).as_ref(), Some(&setup));
         let variant = setup.variant(&lesson).unwrap();
-        let compiled = lockscope::run::compile(
+        let compiled = lockscope_core::run::compile(
             &lesson.scenario_of(&variant),
             &[],
-            &lockscope::systems::Registry::standard(),
+            &lockscope_core::systems::Registry::standard(),
         );
         assert!(compiled.is_ok(), "{setup}: {:?}", compiled.err());
         if seed % 4 == 0 {
@@ -328,7 +329,7 @@ fn a_link_carries_any_text_within_the_limits() {
         ("work 1s\nfly".into(), "line 2"),
         ("loop\nread balance\nend".into(), "events"),
     ] {
-        let text = lockscope::run::link::encode(&with_program("redis", &program).to_string());
+        let text = lockscope_core::run::link::encode(&with_program("redis", &program).to_string());
         let state = following(&format!("#/lesson/sandbox?run={text}"));
         assert_eq!(state.variant, 0);
         assert!(state.notices.notes[0].contains(why), "{:?}", state.notices.notes);
@@ -359,6 +360,11 @@ fn redlocks_nodes_take_the_unlock_of_its_problem() {
     let mut scenario = sandbox.scenario_of(sandbox.variant("redlock").unwrap());
     scenario.clients.get_mut("client-a").unwrap().program = vec!["DELEX lock IFEQ 7 on all".into()];
     assert!(
-        lockscope::run::compile(&scenario, &[], &lockscope::systems::Registry::standard()).is_ok()
+        lockscope_core::run::compile(
+            &scenario,
+            &[],
+            &lockscope_core::systems::Registry::standard()
+        )
+        .is_ok()
     );
 }

@@ -4,20 +4,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use lockscope::lesson::{Class, Level};
-use lockscope::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
-use lockscope::sim::Micros;
-use lockscope::ui::state::action::{
+use lockscope_core::run::{MOST_EDITS, MOST_UNNAMED, RunKey};
+use lockscope_core::sim::Micros;
+use lockscope_lesson::{Class, Level};
+use lockscope_state::action::{
     AnswerAction, EditAction, PlaybackAction, StoryAction, TaskAction, WorkAction,
 };
-use lockscope::ui::state::answer::{CommittedAnswer, ResourceOutcome};
-use lockscope::ui::state::playhead::Playhead;
-use lockscope::ui::state::saved_store::{
+use lockscope_state::answer::{CommittedAnswer, ResourceOutcome};
+use lockscope_state::playhead::Playhead;
+use lockscope_state::saved_store::{
     Imported, KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
-use lockscope::ui::state::saved_work::{SavedWork, Undo};
-use lockscope::ui::state::script::Content;
-use lockscope::ui::state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
+use lockscope_state::saved_work::{SavedWork, Undo};
+use lockscope_state::script::Content;
+use lockscope_state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
 
 use super::support::{after, guessed, race, race_lesson};
 use crate::support::storage::Browser;

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use lockscope::sim::{EventId, Micros};
-use lockscope::ui::state::action::{PageAction, PlaybackAction, StoryAction};
-use lockscope::ui::state::playhead::StepSize;
-use lockscope::ui::state::progress::Progress;
-use lockscope::ui::state::time_scale::TimeScale;
-use lockscope::ui::state::{Action, State};
+use lockscope_core::sim::{EventId, Micros};
+use lockscope_state::action::{PageAction, PlaybackAction, StoryAction};
+use lockscope_state::playhead::StepSize;
+use lockscope_state::progress::Progress;
+use lockscope_state::time_scale::TimeScale;
+use lockscope_state::{Action, State};
 
 use super::support::{opened, race};
 use crate::support::lessons;

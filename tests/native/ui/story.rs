@@ -1,16 +1,16 @@
 //! Tests of the story: where playing stops, deeds, questions, and words that stay true.
 
-use lockscope::lesson::{Lesson, Level};
-use lockscope::sim::Micros;
-use lockscope::ui::state::action::{
+use lockscope_core::sim::Micros;
+use lockscope_lesson::{Lesson, Level};
+use lockscope_state::action::{
     AnswerAction, EditAction, PageAction, PlaybackAction, PresentAction, StoryAction, TaskAction,
 };
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::main_button::MainEffect;
-use lockscope::ui::state::model::{Fit, Pace};
-use lockscope::ui::state::playhead::StepSize;
-use lockscope::ui::state::script::Content;
-use lockscope::ui::state::{Action, State};
+use lockscope_state::address::Route;
+use lockscope_state::main_button::MainEffect;
+use lockscope_state::model::{Fit, Pace};
+use lockscope_state::playhead::StepSize;
+use lockscope_state::script::Content;
+use lockscope_state::{Action, State};
 
 use super::support::{arrived, next_slide, opened, race};
 use crate::support::{Draws, cases, lessons, lessons_in, seeds};

@@ -1,9 +1,10 @@
 //! Helpers that open lessons and apply actions to them.
 
-use lockscope::lesson::{self, Lesson, Located};
-use lockscope::ui::state::action::{AnswerAction, PageAction, PlaybackAction, StoryAction};
-use lockscope::ui::state::script::Content;
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_lesson as lesson;
+use lockscope_lesson::{Lesson, Located};
+use lockscope_state::action::{AnswerAction, PageAction, PlaybackAction, StoryAction};
+use lockscope_state::script::Content;
+use lockscope_state::{Action, Destination, State};
 
 use crate::support::{released, released_text};
 

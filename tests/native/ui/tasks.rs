@@ -1,12 +1,12 @@
 //! Tests of tasks, and of tokens sent by hand.
 
-use lockscope::lesson::Level;
-use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{EditAction, PlaybackAction, SelectAction, TaskAction};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::faults::MenuChoice;
-use lockscope::ui::state::tasks::StepStatus;
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_lesson::Level;
+use lockscope_state::action::{EditAction, PlaybackAction, SelectAction, TaskAction};
+use lockscope_state::address::Route;
+use lockscope_state::faults::MenuChoice;
+use lockscope_state::tasks::StepStatus;
+use lockscope_state::{Action, Destination, State};
 
 use super::support::{after, open, opened, race_in_workbench, spoilt};
 use crate::support::{inject, lessons, released};
@@ -174,7 +174,7 @@ fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
     let place =
         Destination { edits: Some(vec!["at 0s ".repeat(20_000)]), ..Destination::default() };
     let state = State::open(released(RACE), &place).expect("it runs");
-    assert_eq!(state.edits, lockscope::ui::state::own_edits(&state.lesson, 0));
+    assert_eq!(state.edits, lockscope_state::own_edits(&state.lesson, 0));
     let [words] = state.notices.notes.as_slice() else { panic!("one sentence") };
     assert!(
         words.starts_with("The page skipped the invalid edit “at 0s at 0s") && words.len() < 700,

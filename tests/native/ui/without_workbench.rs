@@ -1,12 +1,10 @@
 //! The reducer that runs until the workbench's code has loaded.
 
-use lockscope::ui::state::action::{
-    EditAction, PageAction, PlaybackAction, SearchAction, StoryAction,
-};
-use lockscope::ui::state::address::Route;
-use lockscope::ui::state::model::DialogKind;
-use lockscope::ui::state::playhead::StepSize;
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_state::action::{EditAction, PageAction, PlaybackAction, SearchAction, StoryAction};
+use lockscope_state::address::Route;
+use lockscope_state::model::DialogKind;
+use lockscope_state::playhead::StepSize;
+use lockscope_state::{Action, Destination, State};
 
 use super::support::{opened, race_lesson};
 use crate::support::lessons;
@@ -39,7 +37,7 @@ fn a_fix_needs_no_workbench_and_a_tool_does() {
     for action in [
         Action::Page(PageAction::Workbench(true)),
         Action::Page(PageAction::Dialog(Some(DialogKind::Share))),
-        Action::Search(SearchAction::ShortestPause),
+        Action::Search(SearchAction::Compare(None)),
         Action::Playback(PlaybackAction::Step(StepSize::Decision, true)),
     ] {
         assert!(state.after_without_workbench(action.clone()).is_none(), "{action:?}");

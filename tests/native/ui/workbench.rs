@@ -1,12 +1,10 @@
 //! Tests of the workbench's tools: adding faults, the shortest pause, seeds and comparisons.
 
-use lockscope::lesson::Lesson;
-use lockscope::sim::{Micros, ProcId};
-use lockscope::ui::state::action::{
-    Against, EditAction, PlaybackAction, SearchAction, SelectAction,
-};
-use lockscope::ui::state::announcer::Announcement;
-use lockscope::ui::state::{Action, Destination, State};
+use lockscope_core::sim::{Micros, ProcId};
+use lockscope_lesson::Lesson;
+use lockscope_state::action::{Against, EditAction, PlaybackAction, SearchAction, SelectAction};
+use lockscope_state::announcer::Announcement;
+use lockscope_state::{Action, Destination, State};
 
 use super::support::{opened, race};
 use crate::run::given::teller;
@@ -60,19 +58,6 @@ fn every_lesson_suggests_a_fault_that_changes_its_run() {
 }
 
 #[test]
-fn the_shortest_pause_is_found_without_a_pause_and_follows_the_ttl() {
-    let find =
-        |state: State| state.after(Action::Search(SearchAction::ShortestPause)).found.unwrap();
-    for (state, borrowed) in [(race(), false), (healthy(), true)] {
-        let found = find(state);
-        assert_eq!(found.heading(), "9.201 s corrupts the data, but 9.2 s does not.");
-        assert_eq!(found.borrowed, borrowed);
-    }
-    let longer = edited(&healthy(), EditAction::Ttl(Micros::from_secs(20)));
-    assert!(find(longer).edge.as_ref().unwrap().safe > Micros::from_secs(18));
-}
-
-#[test]
 fn another_seed_keeps_the_edits_and_can_be_taken_back() {
     let state = edited(&race(), EditAction::Seed(77));
     assert_eq!((state.run_key().seed, &state.edits), (Some(77), &race().edits));
@@ -112,7 +97,7 @@ fn a_task_gets_no_suggestion_and_no_setting_that_it_forbids() {
         let mut state = healthy();
         let task = &mut std::rc::Rc::make_mut(&mut state.lesson).tasks[0];
         [task.done, task.solution] = [rule, solution].map(|text| {
-            vec![lockscope::lesson::SourceText { text: text.into(), place: Default::default() }]
+            vec![lockscope_lesson::SourceText { text: text.into(), place: Default::default() }]
         });
         state.tasks.level = Some(task.level);
         state

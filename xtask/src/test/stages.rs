@@ -6,7 +6,6 @@ use std::process::Command;
 
 use super::count::{Finding, cargo_count, counted, lesson_count, node_count, one, pytest_count};
 use super::native_build;
-use crate::files::about;
 use crate::profile::Profile;
 use crate::workspace::{cargo, dev_page, linting_cargo, program, root, run};
 use crate::{
@@ -88,13 +87,6 @@ pub const EVERYDAY: &[Stage] = &[
         needs: wasm_lint_tools,
     },
     Stage {
-        name: "api",
-        about: "the library keeps what it has released",
-        after: &["clippy"],
-        check: || one(api()),
-        needs: prerequisites::lint_tools,
-    },
-    Stage {
         name: "journeys",
         about: "a learner's main journeys on the page of `serve`, in Chromium",
         after: &["dev-page"],
@@ -148,7 +140,7 @@ pub const REST: &[Stage] = &[
     },
     Stage {
         name: "clippy-wasm",
-        about: "no lint complains in a release's chunks, or in the library for the browser",
+        about: "no lint complains in a release's chunks",
         after: &["first-server"],
         check: || one(clippy_wasm()),
         needs: wasm_lint_tools,
@@ -218,7 +210,7 @@ fn snippets() -> Finding {
 }
 
 fn clippy_wasm() -> Result<(), String> {
-    let more = [wasm::CHUNKS, "--example=api_wasm", "--", "-D", "warnings"];
+    let more = [wasm::CHUNKS, "--lib", "--", "-D", "warnings"];
     run(cargo().arg("clippy").args(wasm::dev_selection()).args(more))
 }
 
@@ -229,14 +221,6 @@ fn native_tests(options: &[&str]) -> Finding {
 /// `larger_bounds` takes forty minutes, and runs only by hand.
 fn long_tests() -> Finding {
     native_tests(&["--tests", "--", "--ignored", "--skip=larger_bounds"])
-}
-
-fn api() -> Result<(), String> {
-    let build = native_build::get()?;
-    let tool = build.program("xtask-api")?;
-    let file = tool.with_file_name("cargo-messages.jsonl");
-    fs::write(&file, &build.messages).map_err(about(&file))?;
-    run(program(tool).arg(file).arg("tests/released/api.txt"))
 }
 
 fn dev_site() -> Result<(), String> {

@@ -16,6 +16,7 @@ use crate::systems::{Locks, Op, Settings};
 
 /// A scenario with its edits, ready to run.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Compiled {
     /// The scenario as written.
     pub scenario: Rc<Scenario>,
@@ -43,7 +44,6 @@ impl Compiled {
     }
 
     /// The index of the main program's line that is `WORD#N` for a client in this run.
-    #[doc(hidden)]
     pub fn line_of(&self, client: ProcId, word: &str, number: u32) -> Option<usize> {
         let world = self.logged();
         let mut executions = world.executions().iter();
@@ -53,7 +53,6 @@ impl Compiled {
     }
 
     /// The next `WORD#N` of each word that a client's main program reaches from this event on.
-    #[doc(hidden)]
     pub fn coming_words(&self, client: ProcId, from: EventId) -> Vec<(&'static str, u32)> {
         let (world, mut coming) = (self.logged(), Vec::new());
         for (&(node, word, number), place) in
@@ -67,7 +66,6 @@ impl Compiled {
     }
 
     /// Each `WORD#N` that a client's main program begins within these events.
-    #[doc(hidden)]
     pub fn words_within(&self, client: ProcId, events: Range<u32>) -> Vec<(&'static str, u32)> {
         let mut world = self.world();
         world.log_executions();
@@ -91,7 +89,6 @@ impl Compiled {
     }
 
     /// Whether an instruction of this written line begins with such an event.
-    #[doc(hidden)]
     pub fn can_make(&self, (task, line): (usize, usize), made: &Event<Testimony>) -> bool {
         let task = self.plan.procs[usize::from(made.node.0)].tasks.get(task);
         let mut own = task.iter().flat_map(|task| &task.lines).filter(|own| own.source == line);
@@ -102,7 +99,6 @@ impl Compiled {
     }
 
     /// Whether a notice starts this task.
-    #[doc(hidden)]
     pub fn is_handler(&self, client: ProcId, task: usize) -> bool {
         let tasks = &self.plan.procs[usize::from(client.0)].tasks;
         tasks.get(task).is_some_and(|task| task.trigger.is_notice())

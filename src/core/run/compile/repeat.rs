@@ -41,7 +41,6 @@ impl Compiled {
     }
 }
 
-#[doc(hidden)]
 impl Compiled {
     /// Adds the last of these edits, which the plan does not have yet. They must be valid faults.
     pub fn extend(&self, plan: &mut Plan<Locks>, edits: &[Edit]) {

@@ -10,7 +10,6 @@ use crate::sim::scanner::{Lexeme, LineError, Scanner};
 use crate::sim::suggestions::list;
 
 /// How deep blocks may nest.
-#[doc(hidden)]
 pub const MOST_NESTED: usize = 32;
 
 /// The maximum iteration count of a `repeat`.

@@ -11,7 +11,6 @@ use crate::sim::scanner::{LineError, Scanner};
 /// How many lines one program may have.
 pub const MOST_LINES: usize = 400;
 /// How many instructions a program may become, with its conditions and given steps written out.
-#[doc(hidden)]
 pub const MOST_INSTRUCTIONS: usize = 800;
 
 /// Parses a program without `spawn`. `word` parses the instructions that are not control flow.
@@ -100,7 +99,6 @@ fn hidden_break(line: &str) -> Option<LineError> {
 }
 
 /// The ASCII character of a full-width one, such as `(` for `（`.
-#[doc(hidden)]
 pub fn narrow_form(wide: char) -> Option<char> {
     let offset = u32::from('！') - u32::from('!');
     ('！'..='～').contains(&wide).then(|| char::from_u32(u32::from(wide) - offset))?

@@ -7,7 +7,6 @@ use std::ops::Range;
 use crate::sim::scanner::{LineError, Scanner};
 
 /// How many characters a line or a statement may have. This also bounds the depth of `1 + 1 + …`.
-#[doc(hidden)]
 pub const LONGEST_LINE: usize = 2_000;
 
 const ON_ROWS: [&str; 4] = ["select", "insert", "update", "delete"];
@@ -51,22 +50,24 @@ const KEYWORDS: [&str; 15] = [
 ];
 
 /// Whose language a statement is in.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
+    /// Lockscope's own.
     Own,
+    /// PostgreSQL's.
     Sql,
     /// `EVAL` with its script.
     Lua,
 }
 
 /// One statement of a program.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Statement<'t> {
+    /// The indices of its lines.
     pub lines: Range<usize>,
     /// Those lines, without comments and other statements. Each character keeps its column.
     pub code: Cow<'t, str>,
+    /// Its language.
     pub language: Language,
 }
 
@@ -85,7 +86,6 @@ impl Statement<'_> {
 }
 
 /// The statements in their order. An empty line or a comment is a statement without code.
-#[doc(hidden)]
 pub fn statements<T: AsRef<str>>(lines: &[T]) -> Vec<Statement<'_>> {
     let lines = Vec::from_iter(lines.iter().map(AsRef::as_ref));
     let mut all: Vec<Statement<'_>> = Vec::new();
@@ -105,7 +105,6 @@ pub fn statements<T: AsRef<str>>(lines: &[T]) -> Vec<Statement<'_>> {
 }
 
 /// A way to cut a program into statements.
-#[doc(hidden)]
 pub type Cut = for<'t> fn(&'t [String]) -> Vec<Statement<'t>>;
 
 /// The statements for a system without SQL or scripts.

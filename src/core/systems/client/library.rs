@@ -56,11 +56,9 @@ pub trait LockClient {
         Flow::Done(Outcome::Refused)
     }
     /// Before the run, the library sees each of the system's own instructions in its program.
-    #[doc(hidden)]
     fn prepare(&mut self, _op: &OwnOp) {}
 
     /// The grant that a program's own calls have earned by its `locked` line, with its token.
-    #[doc(hidden)]
     fn earned(&mut self, _cx: &mut ClientCx, _lock: LockId) -> Option<(Grant, Option<Token>)> {
         None
     }
@@ -92,7 +90,6 @@ pub trait LockClient {
         Vec::new()
     }
     /// The timers that the client's card shows.
-    #[doc(hidden)]
     fn timers(&self, _now: Micros, _clocks: &Clocks) -> Vec<LibraryTimer> {
         Vec::new()
     }

@@ -16,7 +16,6 @@ pub enum Op {
         mode: Mode,
         within: Option<Micros>,
         /// The local that gets the token.
-        #[doc(hidden)]
         token: Option<usize>,
     },
     /// One step of acquiring a lock, if the system's library supports steps.
@@ -43,7 +42,6 @@ pub enum Op {
         lock: LockId,
         place: usize,
         /// The token that the resource must check, whatever its settings say.
-        #[doc(hidden)]
         fence: Option<Expr>,
         within: Option<Micros>,
     },
@@ -53,7 +51,6 @@ pub enum Op {
         lock: LockId,
         value: Expr,
         /// The token that the resource must check, whatever its settings say.
-        #[doc(hidden)]
         fence: Option<Expr>,
         /// The write's condition on the cells. Indices past the cells refer to the client's locals.
         condition: Option<Rc<Condition>>,

@@ -14,7 +14,6 @@ pub enum KeyValue {
     /// A list. It exists so that a key can have the wrong type.
     List(VecDeque<Text>),
     /// A hash with one field: the owner of a re-entrant lock, and its hold count.
-    #[doc(hidden)]
     Holds(Text, i64),
 }
 

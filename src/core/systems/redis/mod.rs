@@ -60,10 +60,9 @@ mod words;
 
 pub use commands::Engine;
 pub use config::{ConfigParameter, Notify, Policy, Start};
-#[doc(hidden)]
 pub use key_commands::key_command;
 pub use keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
-pub use persistence::{DEFAULT_FSYNC, Fsync, Persistence, default_save};
+pub use persistence::{Fsync, Persistence, default_save};
 pub use protocol::{
     Bounds, Command, Lifetime, Packet, Refusal, Reply, ScriptCall, SetCommand, SetCondition,
     SetReply,

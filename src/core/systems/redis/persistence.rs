@@ -129,9 +129,6 @@ pub fn default_save() -> Rc<[(i64, u64)]> {
     Rc::new([(3_600, 1), (300, 100), (60, 10_000)])
 }
 
-/// The default fsync policy of the append-only file.
-pub const DEFAULT_FSYNC: Fsync = Fsync::EverySecond;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -17,13 +17,10 @@ pub enum Script {
     /// Like `Acquire`, but the key never expires.
     AcquireForever,
     /// Raise the hold count of a re-entrant lock. A second key counts tokens.
-    #[doc(hidden)]
     AddHold,
     /// Give a re-entrant lock another time to live.
-    #[doc(hidden)]
     ExtendHold,
     /// Lower the hold count. At 0, delete the lock and publish on the second key.
-    #[doc(hidden)]
     DropHold,
 }
 

@@ -30,6 +30,7 @@ impl FindingIndex {
                 run.record.event(event).note(),
                 Some(Testimony::Own(_) | Testimony::Close(..))
             );
+            #[deny(clippy::wildcard_enum_match_arm, reason = "a new finding may need a sign")]
             match finding {
                 Finding::LostUpdate { .. }
                 | Finding::Corruption { .. }
@@ -75,6 +76,7 @@ impl FindingIndex {
                 | Finding::LostCommit { .. }
                 | Finding::Overlap { .. }
                 | Finding::Outlived { .. } => {}
+                _ => {}
             }
         }
         findings

@@ -1,6 +1,5 @@
 //! The signs for what nodes testify: writes, rejections, expiries, votes, roles and sessions.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{
     Ask, BeliefEnd, Grant, Operation, OwnEvent, Rejection, ServerRole, SessionState, Testimony,
     Token, TruthEnd, Unmet, Write,
@@ -8,6 +7,7 @@ use lockscope_core::judge::{
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{Event, EventId, Micros, MsgId, ProcId, What};
+use lockscope_core::systems::Mechanism;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::is_suspension;
 

@@ -1,10 +1,10 @@
 //! The bars: what each client has or only thinks that it has, and whose the lock is at a server.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Mode, Testimony, TruthEnd};
 use lockscope_core::run::event::is_overwrite;
 use lockscope_core::run::why::is_presumed;
 use lockscope_core::sim::{EventId, Set, Table};
+use lockscope_core::systems::Mechanism;
 use lockscope_narrate::account::{Account, Hold, Tenure};
 
 use super::draft::Plot;

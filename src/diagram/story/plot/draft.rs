@@ -1,12 +1,12 @@
 //! The plot while it is collected. The file of each topic adds its own methods.
 
-use lockscope_core::internal::Commit;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
-use lockscope_core::systems::System;
+use lockscope_core::systems::{Commit, System};
+use lockscope_narrate as narrate;
+use lockscope_narrate::Ledger;
 use lockscope_narrate::account::Severity;
-use lockscope_narrate::{self as narrate, Ledger};
 
 use super::model::{Bar, Content, Instant, Note, Operation, Outage, Row, Status};
 use super::pairs::Pairs;

@@ -7,8 +7,8 @@
 //! | a request to a paused server | the first thing that the server does about it |
 //! | any other | its arrival |
 
-use lockscope_core::internal::Commit;
 use lockscope_core::sim::{EventId, MsgId, sort_by_key};
+use lockscope_core::systems::Commit;
 
 use super::draft::Plot;
 

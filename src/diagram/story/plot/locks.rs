@@ -1,6 +1,5 @@
 //! The notes on nodes and locks: what happens to them, and what a client concludes.
 
-use lockscope_core::internal::Check;
 use lockscope_core::judge::{
     Ask, Ballot, EventSpec, Finding, Grant, OwnEvent, Rejection, ServerRole, SessionState,
     Testimony, TruthEnd, Unmet,
@@ -8,6 +7,7 @@ use lockscope_core::judge::{
 use lockscope_core::run::event;
 use lockscope_core::run::why::{forgotten, is_deleted_by_hand, is_presumed};
 use lockscope_core::sim::{CrashKind, Event, EventId, Micros, Outcome, Table, What};
+use lockscope_core::systems::Check;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::is_regained;
 

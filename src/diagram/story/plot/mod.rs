@@ -23,7 +23,6 @@ mod statuses;
 mod told;
 
 pub(super) use draft::Plot;
-use lockscope_core::internal::commits;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, Set, Table, What, sort_by_key};
@@ -56,7 +55,7 @@ pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<
         split: Set::new(),
         lost_at_once: Set::new(),
         delayed: Set::new(),
-        commits: commits(run).iter().collect(),
+        commits: run.commits().iter().collect(),
         restart_delays: Vec::new(),
         bars: Vec::new(),
         statuses: vec![Vec::new(); run.names().nodes.len()],

@@ -5,7 +5,6 @@
 
 use std::ops::Range;
 
-use lockscope_core::internal::commits;
 use lockscope_core::judge::{Ask, Ballot, Mode, SessionState, Testimony};
 use lockscope_core::sim::{Instr, Micros, MsgId, ProcId, Set};
 use lockscope_core::systems::Op;
@@ -134,7 +133,7 @@ impl Plot<'_> {
             false => call.leg == Leg::Whole && messages.all(|id| self.arrives_at_once(*id)),
         };
         // The row of a reply from a lagging server explains why it is out of date.
-        let lags = |reply: &MsgId| commits(self.run).lag(record.sending(*reply)).is_some();
+        let lags = |reply: &MsgId| self.run.commits().lag(record.sending(*reply)).is_some();
         if !is_smooth || call.replies.iter().any(lags) || call.effects.iter().any(is_news) {
             return None;
         }

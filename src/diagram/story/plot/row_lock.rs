@@ -2,10 +2,9 @@
 
 use std::ops::Range;
 
-use lockscope_core::internal::{RowNote, insides};
 use lockscope_core::judge::{EventSpec, Testimony};
 use lockscope_core::run::event;
-use lockscope_core::sim::{Discard, EventId, Micros, ProcId};
+use lockscope_core::sim::{Discard, EventId, Micros, ProcId, RowNote};
 use lockscope_core::systems::Fact;
 
 use super::draft::Plot;
@@ -31,7 +30,7 @@ impl Plot<'_> {
                 continue;
             }
             let mut rows =
-                insides(&world, server).rows.into_iter().filter(|_| !world.is_down(server));
+                world.insides(server).rows.into_iter().filter(|_| !world.is_down(server));
             let found = rows.find(|other| (other.table, other.id) == (row.table, row.id));
             let now =
                 found.unwrap_or(RowNote { table: row.table, id: row.id, ..RowNote::default() });
@@ -72,7 +71,7 @@ impl Plot<'_> {
         let (id, wait) = (0..).map(EventId).zip(&run.record.events).find(|(_, event)| {
             matches!(event.note(), Some(Testimony::Own(reported)) if reported.spec.kind == EventSpec::ROW_WAIT)
         })?;
-        let rows = insides(&run.world_at(id), wait.node).rows;
+        let rows = run.world_at(id).insides(wait.node).rows;
         Some((wait.node, rows.into_iter().find(|row| !row.waiting.is_empty())?))
     }
 

@@ -1,9 +1,9 @@
 //! The line under each name: what the node thinks or has.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Ask, CellId, LockId, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Micros, ProcId, What};
+use lockscope_core::systems::Mechanism;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Account, Belief, WriteFate};
 

@@ -1,10 +1,10 @@
 //! A few words for any event that the story speaks of and that has no mark otherwise.
 
-use lockscope_core::internal::Mechanism;
 use lockscope_core::judge::{Ask, BeliefEnd, Testimony, TruthEnd};
 use lockscope_core::run::why::is_presumed;
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId, MsgId, Outcome, What};
+use lockscope_core::systems::Mechanism;
 use lockscope_narrate as narrate;
 use lockscope_narrate::account::is_suspension;
 

@@ -166,7 +166,6 @@ impl Advisor {
     }
 
     /// Each design's scenario, with the claims of its statement.
-    #[doc(hidden)]
     pub fn claims(&self) -> impl Iterator<Item = (Option<&str>, Vec<Claim>)> {
         self.designs.iter().map(|design| {
             let claims = design.statement.lines().into_iter().flat_map(|(_, claims)| claims);

@@ -121,7 +121,6 @@ impl Interview {
     ///
     /// # Errors
     /// The first problem that does not exist.
-    #[doc(hidden)]
     pub fn with_problems(self, problems: &[Problem]) -> Result<Interview, String> {
         for question in &self.questions {
             let is_missing = |id: &&String| problems.iter().all(|problem| problem.id != **id);

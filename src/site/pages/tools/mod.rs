@@ -26,5 +26,4 @@ pub(crate) use lesson_run::lesson_named;
 pub(crate) use plan::Plan;
 pub use scenario_page::sandbox_page;
 pub(crate) use scenario_page::{program_page, scenario_page};
-#[doc(hidden)]
 pub use statement::Claim;

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
-use lockscope_core::internal::{Check, Mechanism};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
+use lockscope_core::systems::{Check, Mechanism};
 use lockscope_diagram::{
     Element, LaneStatus, Picture, Primitive, Still, StoryLayout, StoryRows, StoryView, header,
     layout_story_view, still,

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use lockscope_adversary::{Attack, Cause, Search};
 use lockscope_core::run::Run;
 use lockscope_core::sim::EventId;
-use lockscope_narrate::{Ending, adversary as words, isolated, result, verdict_line};
+use lockscope_narrate::{adversary as words, isolated, result, verdict_line};
 use lockscope_state::strings;
 use yew::prelude::*;
 
@@ -115,8 +115,7 @@ fn outcome(run: &Run, attack: &Attack) -> String {
     let (told, verdict) = (words::outcome(run, attack), result(run));
     match run.record.events.len().checked_sub(1).filter(|_| told == verdict.word) {
         Some(last) => {
-            let judged = (Ending::of(run), &verdict);
-            format!("{}.", verdict_line(run, judged, EventId(last as u32), true).1)
+            format!("{}.", verdict_line(run, &verdict, EventId(last as u32), true).1)
         }
         None => told,
     }

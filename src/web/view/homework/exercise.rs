@@ -6,7 +6,7 @@ use lockscope_homework::{Grade, Item, Task, grade_exercise, strings};
 use lockscope_lesson::Lesson;
 use lockscope_state::action::PlaybackAction;
 use lockscope_state::strings::USE_AS_ANSWER;
-use lockscope_state::{Action, Destination, State, Terms};
+use lockscope_state::{Action, Destination, State};
 use yew::prelude::*;
 
 use super::answers::KeptAnswer;
@@ -23,8 +23,8 @@ thread_local! {
 }
 
 /// [`State::open`], within the assignment if there is one.
-pub fn open_lesson(lesson: Lesson, terms: Terms, place: &Destination) -> Result<State, String> {
-    let mut state = State::open_with_terms(lesson, terms, place)?;
+pub fn open_lesson(lesson: Lesson, place: &Destination) -> Result<State, String> {
+    let mut state = State::open(lesson, place)?;
     LINKED.set(state.edits.clone());
     IS_OWN.set(false);
     // A teacher wants to see how a student's run ends.

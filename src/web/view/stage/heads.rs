@@ -111,12 +111,11 @@ fn target(picture: &Picture, lane: &Lane) -> Area {
 
 /// A picture's header alone, without the statuses that these events set.
 fn header_without(picture: &Picture, events: &Range<u32>) -> Picture {
-    let (mut lanes, mut groups) = (picture.lanes.clone(), picture.groups.clone());
+    let mut header = picture.header_only();
     let stays = |status: &LaneStatus| !events.contains(&status.event.0);
-    lanes.iter_mut().for_each(|lane| lane.statuses.retain(stays));
-    groups.iter_mut().for_each(|group| group.statuses.retain(stays));
-    let (marks, shared, knots, durations) = Default::default();
-    Picture { lanes, groups, marks, shared, knots, durations, ..*picture }
+    header.lanes.iter_mut().for_each(|lane| lane.statuses.retain(stays));
+    header.groups.iter_mut().for_each(|group| group.statuses.retain(stays));
+    header
 }
 
 /// A button on each client's head, which does what the button on its card does. Beside the cluster,

@@ -114,7 +114,8 @@ fn perspective_header(picture: &Picture, own: ProcId) -> Html {
     let (width, height) = (picture.width, picture.header_height);
     let alone = |mine: bool| {
         let lanes = picture.lanes.iter().filter(|l| (l.node == own) == mine).cloned().collect();
-        let part = Picture { lanes, marks: Vec::new(), ..picture.clone() };
+        let mut part = picture.clone();
+        (part.lanes, part.marks) = (lanes, Vec::new());
         nodes(&header(&part, None))
     };
     html! {

@@ -1,6 +1,5 @@
 //! The row above the words: the lesson's name, its progress bar, and the list of parts.
 
-use lockscope_lesson::language::Summary;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::script::Content;
@@ -39,7 +38,9 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
     });
     let place = match state.tasks.level {
         None if state.story.slide <= script.end => strings::frame::place(reached, listed.len()),
-        None => Summary::of(&state.lesson).deeper_heading.unwrap_or(strings::GO_DEEPER).into(),
+        None => {
+            state.lesson.remember.deeper_heading.as_deref().unwrap_or(strings::GO_DEEPER).into()
+        }
         level => strings::level(level).into(),
     };
     html! {

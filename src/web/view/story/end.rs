@@ -1,7 +1,6 @@
 //! The last slide of a story: what to remember, the interview question, and ways to go on.
 
 use lockscope_documents::prose::citation;
-use lockscope_lesson::language::Summary;
 use lockscope_lesson::{Block, Evidence, Inline, Level, Recall};
 use lockscope_narrate::isolated;
 use lockscope_state::action::StoryAction;
@@ -28,11 +27,14 @@ const INTRODUCED: usize = 3;
 /// The slide. It takes the stage's room, because the run is over.
 pub fn story_end(props: &StateProps) -> Html {
     let (state, lesson) = (&props.state, &props.state.lesson);
-    let summary = Summary::of(lesson);
+    let summary = &lesson.remember;
     let say = html! { <p>{ isolated(&lesson.say) }</p> };
     let has_lines = !summary.lines.is_empty();
-    let title =
-        summary.heading.unwrap_or(if has_lines { strings::REMEMBER } else { strings::SUMMARY });
+    let title = summary.heading.as_deref().unwrap_or(if has_lines {
+        strings::REMEMBER
+    } else {
+        strings::SUMMARY
+    });
     html! {
         <div class="story-end">
             <section class="prose">
@@ -41,8 +43,8 @@ pub fn story_end(props: &StateProps) -> Html {
                 if lesson.ask.is_none() {
                     { say.clone() }
                 }
-                { blocks(summary.lines, props) }
-                { evidence(summary.lines, state) }
+                { blocks(&summary.lines, props) }
+                { evidence(&summary.lines, state) }
             </section>
             <section class="self-test">
                 if page_fact(state, "data-in-course").is_some() && !state.presenter.present {
@@ -60,7 +62,7 @@ pub fn story_end(props: &StateProps) -> Html {
                     { practice(props) }
                 }
             </section>
-            { go_deeper(summary.deeper_heading, props) }
+            { go_deeper(summary.deeper_heading.as_deref(), props) }
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! Random designs on every system. Most survive any single short fault.
 
-use lockscope::run::Scenario;
+use lockscope_core::run::Scenario;
 use serde_json::{Value, json};
 
 use crate::support::Draws;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use lockscope::run::{NodeKind, Run, compile, parse_edit};
-use lockscope::systems::Registry;
+use lockscope_core::run::{NodeKind, Run, compile, parse_edit};
+use lockscope_core::systems::Registry;
 
 use super::Plot;
 use crate::support::Draws;

@@ -5,8 +5,8 @@
 mod designs;
 mod dice;
 
-use lockscope::run::Scenario;
 use lockscope_adversary::{Allowance, Attacker, Brief, Search, Target};
+use lockscope_core::run::Scenario;
 
 pub use dice::Dice;
 

@@ -6,10 +6,10 @@ mod rules;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lockscope::run::{NodeKind, Run, Scenario, compile};
-use lockscope::sim::{Micros, MsgId, ProcId};
-use lockscope::systems::Registry;
 use lockscope_cluster::{Act, Moment, Side};
+use lockscope_core::run::{NodeKind, Run, Scenario, compile};
+use lockscope_core::sim::{Micros, MsgId, ProcId};
+use lockscope_core::systems::Registry;
 use model::Reader;
 use rules::{Checked, Drawn};
 

@@ -3,15 +3,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use lockscope::diagram::{Mark, Picture, Shape, StoryLayout};
-use lockscope::judge::Testimony;
-use lockscope::run::{NodeKind, Run, event};
-use lockscope::sim::{EventId, Micros, ProcId, What};
 use lockscope_cluster::scene::Scene;
 use lockscope_cluster::{Cluster, Moment};
-use lockscope_core::internal::RowNote;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::sim::{EventId, Micros, ProcId, RowNote, What};
 use lockscope_diagram::{
-    Fold, StoryRows, StoryView, hue_class, is_crowd, layout_story_view, mark_hue,
+    Fold, Mark, Picture, Shape, StoryLayout, StoryRows, StoryView, hue_class, is_crowd,
+    layout_story_view, mark_hue,
 };
 use lockscope_narrate::account::Belief;
 

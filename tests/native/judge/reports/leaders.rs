@@ -1,6 +1,6 @@
 //! Public reports about leaders and their locks.
 
-use lockscope::narrate::headline;
+use lockscope_narrate::headline;
 
 use super::{database, judged};
 use crate::support::Case;

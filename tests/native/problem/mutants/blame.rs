@@ -3,14 +3,14 @@
 
 use std::ops::ControlFlow;
 
-use lockscope::judge::{Finding, Testimony};
-use lockscope::run::{Run, compile};
-use lockscope::site::Folder;
-use lockscope::systems::Registry;
 use lockscope_adversary::{Brief, search_on_all_cores};
+use lockscope_core::judge::{Finding, Testimony};
+use lockscope_core::run::{Run, compile};
 use lockscope_core::sim::statements;
+use lockscope_core::systems::Registry;
 use lockscope_editor::MarkKind;
 use lockscope_problem::{Problem, Report, RoleMark, ShownRun, Verdict};
+use lockscope_site::Folder;
 
 use super::super::reports::assert_never_called_safe;
 use super::mutations::mutate;

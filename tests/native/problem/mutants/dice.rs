@@ -1,8 +1,8 @@
 //! Throws a late start and faults at a program, within what the text of its task allows.
 
-use lockscope::run::{NodeKind, Run, Scenario, compile};
-use lockscope::sim::Micros;
-use lockscope::systems::Registry;
+use lockscope_core::run::{NodeKind, Run, Scenario, compile};
+use lockscope_core::sim::Micros;
+use lockscope_core::systems::Registry;
 
 use crate::support::Draws;
 

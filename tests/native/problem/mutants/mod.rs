@@ -10,8 +10,8 @@ mod tasks;
 
 use std::ops::ControlFlow;
 
-use lockscope::site::Folder;
 use lockscope_adversary::{Brief, search_on_all_cores};
+use lockscope_site::Folder;
 
 use crate::support::{Draws, seeds, usual_or_full};
 

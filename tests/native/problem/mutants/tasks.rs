@@ -1,9 +1,9 @@
 //! What the text of each task demands, checked on the servers' own state.
 
-use lockscope::judge::Testimony;
-use lockscope::run::{NodeKind, event};
-use lockscope::sim::{EventId, Micros, ProcId, What};
-use lockscope::systems::Fact;
+use lockscope_core::judge::Testimony;
+use lockscope_core::run::{NodeKind, event};
+use lockscope_core::sim::{EventId, Micros, ProcId, What};
+use lockscope_core::systems::Fact;
 
 use super::dice::Throw;
 use crate::support::count;
