@@ -325,7 +325,7 @@ let preparedForChallenges;
 async function playgroundFirst() {
   const isLoading = () => document.querySelector(":root:not(.without-program) #playground:not([data-failed]) [data-still]");
   const latest = Date.now() + PLAYGROUND_FIRST_MS;
-  // eslint-disable-next-line no-restricted-globals -- loading ahead is not pending work
+  // eslint-disable-next-line no-restricted-globals -- the start of the playground, which it waits for, is counted
   while (isLoading() && Date.now() < latest) await new Promise((next) => { setTimeout(next, 100); });
 }
 

@@ -113,7 +113,7 @@ let started;
 /** Fills the browser's cache with what a first lesson needs. A program that is starting goes first. */
 export async function loadAhead(more = []) {
   if (!canStart) return;
-  const load = async (file) => (await request(fileUrl(file), "low")).blob();
+  const load = (file) => counted("loading ahead", request(fileUrl(file), "low").then((response) => response.blob()));
   await (started ?? Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load)));
   await Promise.allSettled([...listed(built.lessonStyle), ...listed(built.story), ...more].map(load));
 }

@@ -4,7 +4,7 @@
 // These are left out, because nobody should have to sit through them:
 // - playback, animations and the interview's clock;
 // - timers of more than a second, such as those that hide a notice, pace announcements or warn of a stalled download;
-// - loading ahead and saving for offline use, which prepare later visits.
+// - saving the site for offline use, which the service worker does.
 
 /** @typedef {{ what: string, delayMs: number }} Work */
 

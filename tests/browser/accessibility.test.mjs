@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, sideways, step, verdict } from "./lesson_page.mjs";
-import { ALL_CASES, drawn, focusIs, go, page, sample, shot } from "./lib.mjs";
+import { ALL_CASES, focusIs, go, page, sample, shot } from "./lib.mjs";
+import { drawn } from "./rest.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, main, nextSlide, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
 import { addEdits, openHelp, showEveryMessage, showTools, tool, workbench } from "./workbench.mjs";
 

@@ -6,7 +6,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { dialog, edits, hash, openLesson, step, verdict } from "./lesson_page.mjs";
-import { ALL_CASES, hurried, passes } from "./lib.mjs";
+import { ALL_CASES, hurried } from "./lib.mjs";
+import { atRest, ignorePending } from "./rest.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
 import { editsOf, playButton, tool, workbench } from "./workbench.mjs";
 
@@ -303,8 +304,7 @@ const WITH_TOOLS = [
     const first = await hash(tab);
     const by = await device.longer(tab.getByRole("button", { name: /^Length of the pause of Client A/ }).and(tab.locator(".grip")).first());
     await changes(tab, first);
-    // The next frame draws the last move. The drag ends only then.
-    await passes(tab, 500);
+    await atRest(tab);
     const [moved] = await edits(tab);
     assert.notEqual(moved, before[0]);
     if (by) assert.equal(moved, `pause client-a before write#1 for ${12_000 + by}ms`);
@@ -447,6 +447,7 @@ const WITH_TOOLS = [
 
   ["the adversary stops and searches again, and its attack is watched", "lease-expiration?event=200", async (device) => {
     const { tab } = device;
+    ignorePending(tab, "worker");
     await device.press(button(tab, "Attack this run"));
     // A fast machine may have finished by now, and then searches once more.
     await device.press(button(dialog(tab), /^(Stop|Search again)$/));

@@ -3,21 +3,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { eventually } from "./engines/poll.mjs";
 import { KEYS, RACE, hash, heard, openLesson, pressKeys, stage, step } from "./lesson_page.mjs";
-import { below, page, passes } from "./lib.mjs";
+import { below, page } from "./lib.mjs";
+import { address } from "./rest.mjs";
 import { slide } from "./story.mjs";
 import { openTools } from "./workbench.mjs";
 
 test("a reload brings back the run, the step and the words", page(async ({ open }) => {
   const tab = await openTools(open, RACE);
   await pressKeys(tab, KEYS.nextBeat, KEYS.nextBeat, "f", "ArrowRight");
-  // The address updates after the input stops. It names the final position.
-  await tab.waitForFunction(() => location.hash.includes("event="));
-  await passes(tab, 600);
-  const before = [await step(tab), await hash(tab), await slide(tab), tab.url()];
+  assert.match(await address(tab), /#.*event=/);
+  const before = [await step(tab), await hash(tab), await slide(tab), await address(tab)];
   await tab.reload();
   await stage(tab).waitFor();
-  assert.deepEqual([await step(tab), await hash(tab), await slide(tab), tab.url()], before);
+  assert.deepEqual([await step(tab), await hash(tab), await slide(tab), await address(tab)], before);
   assert.equal(await tab.getByRole("switch", { name: /checks the token/ }).getAttribute("aria-checked"), "true");
 }));
 
@@ -35,7 +35,7 @@ test("the link to this step is copied, and that is shown and said", page(async (
   });
   await pressKeys(tab, "ArrowRight", "ArrowRight", "l");
   await tab.locator(".notice").getByText("Link copied.").waitFor();
-  assert.equal(await heard(tab), "Link copied.");
+  await eventually(async () => assert.equal(await heard(tab), "Link copied."));
   const link = await tab.evaluate(() => navigator.clipboard.readText());
   // The address follows later; the copied link does not wait for it.
   await tab.waitForURL(link);
@@ -48,6 +48,8 @@ test("the link to this step is copied, and that is shown and said", page(async (
     const [start, before] = [Date.now(), globalThis.changes];
     for (let n = 0; n < 24; n += 1) {
       document.querySelector("#stage").dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
+      // The key repeats more slowly than the address's delay, so that only the limit on changes holds them back.
+      // eslint-disable-next-line no-restricted-syntax -- this is the key's rate of repetition
       await new Promise((next) => { setTimeout(next, 90); });
     }
     return [globalThis.changes - before, Date.now() - start];

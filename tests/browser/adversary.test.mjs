@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { DIST, page, serveDist, shot } from "./lib.mjs";
+import { ignorePending } from "./rest.mjs";
 import { openToday } from "./story.mjs";
 
 const LESSON = "#/lesson/break-it?edition=2&run=paused&workbench=1";
@@ -82,6 +83,7 @@ test("a search says why it cannot run, and a stopped one gives no pass", page(as
   await button(tab, "Attack this run").click();
   await answer(tab, "failed to load");
   let letThrough;
+  ignorePending(tab, "worker");
   gate = new Promise((resolve) => { letThrough = resolve; });
   await button(tab, "Search again").click();
   await button(tab, "Stop").click();

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, dialog, pressKeys } from "./lesson_page.mjs";
-import { page, painted, passes } from "./lib.mjs";
+import { page } from "./lib.mjs";
+import { atRest, painted } from "./rest.mjs";
 import { changeSettings, openTools, playButton, showEveryMessage } from "./workbench.mjs";
 
 /** Records each text of the live region with its time. A MutationObserver would report too late. */
@@ -36,9 +37,12 @@ async function holdClock(tab) {
   return {
     async advance(milliseconds) {
       await painted(tab);
-      await tab.evaluate((more) => { globalThis.heldTime += more; }, milliseconds);
-      // The page reads the clock when its real timer fires.
-      await passes(tab, STILL_MS + 10);
+      // The page reads the clock when its real timer fires. It cannot come to rest meanwhile, because it then sets another.
+      const timer = await tab.evaluateHandle((more) => {
+        globalThis.heldTime += more;
+        return [...globalThis.pendingWork].find(({ what }) => what === "announcement");
+      }, milliseconds);
+      await tab.waitForFunction((work) => !globalThis.pendingWork.has(work), timer);
     },
   };
 }
@@ -107,6 +111,6 @@ test("announcements can be switched off", page(async ({ open }) => {
   await changeSettings(tab, (sheet) => sheet.getByRole("combobox", { name: /screen reader/ }).selectOption({ label: "Nothing" }));
   await listen(tab);
   await pressKeys(tab, "ArrowRight", "ArrowRight");
-  await passes(tab, 600);
+  await atRest(tab);
   assert.deepEqual(await takeHeard(tab), []);
 }));

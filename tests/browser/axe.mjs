@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
+import { hurried } from "./lib.mjs";
+import { atRest } from "./rest.mjs";
 
 const SOURCE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
@@ -69,14 +71,12 @@ export async function loadAxe(tab) {
   assert.equal(exceptionDetails, undefined);
 }
 
-/** Waits until the DOM stops changing. Otherwise axe-core reports elements that the page has since replaced. */
-const atRest = (tab) => tab.evaluate(() => new Promise((resolve) => {
-  const done = () => { observer.disconnect(); resolve(); };
-  let timer = setTimeout(done, 100);
-  const observer = new MutationObserver(() => { clearTimeout(timer); timer = setTimeout(done, 100); });
-  observer.observe(document.body, { subtree: true, childList: true, attributes: true });
-  setTimeout(done, 3000);
-}));
+/** Waits until the page stands still. Otherwise axe-core reports elements that the page has since replaced, or colours that are fading. */
+async function standsStill(tab) {
+  await hurried(tab, () => tab.locator("[data-playing]:visible").waitFor({ state: "hidden" }));
+  await atRest(tab);
+  await tab.evaluate(() => document.getAnimations().filter((motion) => motion instanceof CSSTransition).forEach((motion) => motion.finish()));
+}
 
 /** Every rule still runs on every element. These options only skip describing the passes and computing selectors. */
 const SHORT_REPORT = { resultTypes: ["violations", "incomplete"], selectors: false, elementRef: true };
@@ -121,7 +121,7 @@ async function findings([within, options, exemptions]) {
 /** Fails on any finding of axe-core. The selector `within` limits the check. Other options go to axe-core. */
 export async function accessible(tab, { within, ...options } = {}) {
   await loadAxe(tab);
-  await atRest(tab);
+  await standsStill(tab);
   const rules = { ...Object.fromEntries(MORE_RULES.map((rule) => [rule, { enabled: true }])), ...options.rules };
   const found = await tab.evaluate(findings, [within, { ...SHORT_REPORT, ...options, rules }, UNDECIDED]);
   assert.ok(found.length === 0, [`axe-core at ${tab.url()}`, ...found].join("\n"));

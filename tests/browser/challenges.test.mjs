@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { page, running } from "./lib.mjs";
+import { address } from "./rest.mjs";
 import { main, openToday } from "./story.mjs";
 
 const rows = (tab) => tab.locator(".challenges a");
@@ -16,7 +17,7 @@ test("a solved challenge gets its tick, and leads to the next one", page(async (
   await tab.getByRole("heading", { level: 1, name: "Presumed dead" }).waitFor();
   await tab.getByText("1 of 12").waitFor();
   await accessible(tab);
-  await tab.goto(`${tab.url()}&edits=at+1s+pause+client-a+for+30s`);
+  await tab.goto(`${await address(tab)}&edits=at+1s+pause+client-a+for+30s`);
   await running(tab);
   await tab.getByRole("slider", { name: /position/i }).press("End");
   await tab.locator(".task-goal.is-solved").waitFor();

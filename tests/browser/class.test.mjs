@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, dialog, openLesson, sideways, stage, step } from "./lesson_page.mjs";
-import { addressWritten, focusIs, go, page, painted, running, sample, shot } from "./lib.mjs";
+import { focusIs, go, page, running, sample, shot } from "./lib.mjs";
 import { openLive } from "./playground.mjs";
+import { painted } from "./rest.mjs";
 import { flaws, smallLabels } from "./stage_flaws.mjs";
 import { LESSON_IDS, TODAY, eachSlide, nextSlide, openToday, reaches, slide } from "./story.mjs";
 import { shareMore } from "./workbench.mjs";
@@ -156,7 +157,6 @@ test("the next lesson stays in full screen, and so does the way back", page(asyn
     await tab.locator(`#lesson${title === "Fencing tokens" ? ":not([data-slide='story.end'])" : "[data-slide='story.end']"}`).waitFor();
   }
   assert.ok(await tab.evaluate(() => Boolean(document.fullscreenElement)));
-  await addressWritten(tab);
   await tab.reload();
   await tab.waitForURL(/fencing-tokens\.html#.*present=1/);
 }));

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, verdict } from "./lesson_page.mjs";
-import { below, page, passes, shot } from "./lib.mjs";
+import { below, page, shot } from "./lib.mjs";
+import { atRest, framesRequested } from "./rest.mjs";
 import { main, openToday, reaches, words } from "./story.mjs";
 import { editsOf } from "./workbench.mjs";
 
@@ -107,14 +108,9 @@ test("stopping keeps the moment, and a cluster that stands draws no frames", pag
   await cluster(tab).getByText(/^paused [2-8]\./).waitFor();
   await tab.locator("#play.is-playing").click();
   await stands(tab);
-  await tab.evaluate(() => {
-    const request = requestAnimationFrame;
-    window.frames_ = 0;
-    window.requestAnimationFrame = (call) => { window.frames_ += 1; return request(call); };
-  });
   const shown = await cluster(tab).innerText();
-  await passes(tab, 400);
-  assert.deepEqual([await cluster(tab).innerText(), await tab.evaluate(() => window.frames_)], [shown, 0]);
+  await atRest(tab);
+  assert.deepEqual([await framesRequested(tab), await cluster(tab).innerText()], [0, shown]);
   assert.match(shown, /paused [2-9]\./);
 }));
 

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { eventually } from "./engines/poll.mjs";
 import { PHONE, button, hash, heard, sideways, verdict } from "./lesson_page.mjs";
 import { page, shot } from "./lib.mjs";
 import { main, nextSlide, slide, words } from "./story.mjs";
@@ -82,7 +83,7 @@ test("the label falls off a design without a check at the resource, and the atta
   }
   await press(tab, button(tab, "Pin the label “correctness-safe”"));
   await pinning(tab).getByText(/because 3 of the 6 attacks broke it/).waitFor();
-  assert.match(await heard(tab), /is not .* because 3 of the 6/);
+  await eventually(async () => assert.match(await heard(tab), /is not .* because 3 of the 6/));
   await accessible(tab);
   await shot(tab, "label-fallen");
   await press(tab, pinning(tab).getByRole("button", { name: "See the run: Paused after the look" }));
@@ -94,7 +95,7 @@ test("the label falls off a design without a check at the resource, and the atta
   await press(tab, button(tab, "Pin the label “correctness-safe”"));
   await pinning(tab).getByText(/because it survived all 6 attacks.*might still break/).waitFor();
   await shot(tab, "label-stays");
-  assert.match(await heard(tab), /because it survived all 6 attacks/);
+  await eventually(async () => assert.match(await heard(tab), /because it survived all 6 attacks/));
 }));
 
 test("a debate and a label are there for a finger on a phone, and the page keeps within the screen", page(async ({ open }) => {

@@ -102,11 +102,10 @@ test("the whole story plays without the workbench, and a tool says what it lacks
 test("the verdict's explanation waits for a slow workbench", page(async ({ open, t }) => {
   let release;
   const { url } = await gated(t, WORKBENCH, new Promise((resolve) => { release = resolve; }));
-  const tab = await open(LESSON, { url, reducedMotion: "reduce" });
+  const tab = await open(LESSON, { url, reducedMotion: "reduce", ignoring: ["workbench", "focus"] });
   await eachSlide(tab, async (slide) => {
     if (slide !== "lost") return;
-    // A real click would wait for the workbench.
-    await verdict(tab).getByRole("button").first().dispatchEvent("click");
+    await verdict(tab).getByRole("button").first().click();
     const details = tab.locator("#verdict-details");
     await details.filter({ hasText: "Loading…" }).waitFor();
     release();
@@ -118,8 +117,8 @@ test("the verdict's explanation waits for a slow workbench", page(async ({ open,
 test("a tool waits for a slow workbench, and the story goes on meanwhile", page(async ({ open, t }) => {
   let release;
   const { url } = await gated(t, WORKBENCH, new Promise((resolve) => { release = resolve; }));
-  const tab = await open(LESSON, { url, reducedMotion: "reduce" });
-  await tab.getByRole("switch", { name: "Workbench" }).dispatchEvent("click");
+  const tab = await open(LESSON, { url, reducedMotion: "reduce", ignoring: ["workbench", "focus"] });
+  await tab.getByRole("switch", { name: "Workbench" }).click();
   await tab.getByRole("status").filter({ hasText: "Loading…" }).waitFor();
   await tab.keyboard.down("PageDown");
   await tab.locator("#lesson", { has: tab.getByRole("button", { name: "Previous part", exact: true }) }).waitFor();

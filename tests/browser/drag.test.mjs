@@ -6,8 +6,10 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
+import { eventually } from "./engines/poll.mjs";
 import { edits, hash, openLesson } from "./lesson_page.mjs";
-import { LESSONS, ROOT, below, focusIs, page, painted, passes, shot } from "./lib.mjs";
+import { LESSONS, ROOT, below, focusIs, page, shot } from "./lib.mjs";
+import { address, atRest, framesRequested, painted } from "./rest.mjs";
 
 const FILE = `${LESSONS}/05-lease-expiration.md`;
 const PAUSE = "pause client-a before write#1 for 12s";
@@ -87,8 +89,7 @@ test("a pause is shortened with the mouse: the run changes on the way, and all o
 
 test("Escape takes a drag back, and with Shift a hand is exact to the millisecond", page(async ({ open }) => {
   const tab = await lesson(open);
-  await passes(tab, 200);
-  const before = [await hash(tab), await edits(tab), tab.url()];
+  const before = [await hash(tab), await edits(tab), await address(tab)];
   const [x, y] = await middle(end(tab));
   await tab.mouse.move(x, y);
   await tab.mouse.down();
@@ -105,8 +106,8 @@ test("Escape takes a drag back, and with Shift a hand is exact to the millisecon
   await tab.locator(".grip-says").waitFor({ state: "detached" });
   await tab.mouse.move(x, y - 200);
   await tab.mouse.up();
-  await passes(tab, 200);
-  assert.deepEqual([await hash(tab), await edits(tab), tab.url()], before);
+  await atRest(tab);
+  assert.deepEqual([await hash(tab), await edits(tab), await address(tab)], before);
 }));
 
 test("the start of a pause is dragged: it moves as a whole", page(async ({ open }) => {
@@ -149,12 +150,10 @@ test("keys on an edge: a tenth of a second, a second, a millisecond; Enter opens
   const tab = await lesson(open);
   await end(tab).focus();
   for (const key of ["ArrowDown", "Shift+ArrowDown", "Alt+ArrowUp"]) await tab.keyboard.press(key);
-  await passes(tab, 200);
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 13099ms"]);
   await focusIs(tab, /^grip-/);
-  assert.match(await tab.locator("#said").innerText(), /^Length of the pause of Client A: 13\.099 s\. Lost update\.$/);
+  await eventually(async () => assert.match(await tab.locator("#said").innerText(), /^Length of the pause of Client A: 13\.099 s\. Lost update\.$/));
   await tab.keyboard.press("Control+z");
-  await passes(tab, 200);
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 12s"], "the steps are one undo");
 
   await end(tab).focus();
@@ -172,7 +171,6 @@ test("keys on an edge: a tenth of a second, a second, a millisecond; Enter opens
 test("by keyboard alone the pause becomes 20 s in three keys and two digits", page(async ({ open }) => {
   const tab = await lesson(open, LESSON);
   for (const key of ["e", "2", "0", "Enter"]) await tab.keyboard.press(key);
-  await passes(tab, 200);
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 20s"]);
   await focusIs(tab, /^number-0-Length$/);
   assert.equal(await tab.locator(".stage").getAttribute("data-step"), "0", "the learner is still at the start");
@@ -213,7 +211,7 @@ test("the shortest harmful pause is found to the millisecond, and it is the comm
   assert.deepEqual(await edits(tab), ["pause client-a before write#1 for 9201ms"]);
   assert.equal(await hash(tab), harmful.hash);
   await accessible(tab);
-  const other = await lesson(open, below(tab.url()));
+  const other = await lesson(open, below(await address(tab)));
   assert.equal(await hash(other), await hash(tab), "the address brings the same run");
 }));
 
@@ -298,10 +296,10 @@ test("nothing moves by itself once the hand is gone", page(async ({ open }) => {
   await tab.mouse.move(x, y - 40);
   await tab.waitForFunction(() => globalThis.asked > 0);
   await tab.mouse.up();
-  await passes(tab, 200);
   await painted(tab);
   const [asked, drawn] = [await tab.evaluate(() => globalThis.asked), await tab.locator(".picture").innerHTML()];
-  await passes(tab, 800);
+  await atRest(tab);
+  assert.equal(await framesRequested(tab), 0);
   assert.equal(await tab.evaluate(() => globalThis.asked), asked);
   assert.equal(await tab.locator(".picture").innerHTML(), drawn);
 }));

@@ -21,4 +21,17 @@ export default [
       }],
     },
   },
+  // A fixed wait is too short on a busy machine, and too long on any other. Benchmarks do need their pauses.
+  {
+    files: ["tests/browser/**"],
+    ignores: ["tests/browser/{measure,manual_pictures,readme_picture,rest,engines/poll}.mjs"],
+    rules: {
+      "no-restricted-syntax": ["error", ...[
+        "CallExpression[callee.property.name=waitForTimeout]",
+        "CallExpression[callee.name=setTimeout][arguments.length=2]",
+        "Literal[value=networkidle]",
+        "ImportDeclaration[source.value=/^node:timers/]",
+      ].map((selector) => ({ selector, message: "Use a wait of rest.mjs or `eventually`, or say why only a fixed wait will do." }))],
+    },
+  },
 ];

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { test } from "node:test";
 import { PHONE, button } from "./lesson_page.mjs";
-import { page, passes, shot } from "./lib.mjs";
+import { page, shot } from "./lib.mjs";
+import { drawn, painted } from "./rest.mjs";
 import { TODAY, nextSlide, openToday } from "./story.mjs";
 
 /** Each frame has words or a picture that could scroll, or a question that would take the focus. */
@@ -20,7 +21,9 @@ async function coursePage({ open, t }, html, options) {
   t.after(() => server.close().closeAllConnections());
   const tab = await open("", { url: `http://127.0.0.1:${server.address().port}/`, started: false, alsoAllow: TODAY.origin, ...options });
   for (const frame of await tab.locator("iframe").all()) await frame.contentFrame().locator("#main, #race").waitFor({ state: "attached" });
-  await passes(tab, 300);
+  // A frame that is out of sight gets no animation frames.
+  for (const frame of tab.frames()) await drawn(frame);
+  await painted(tab);
   return tab;
 }
 

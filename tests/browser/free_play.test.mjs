@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hiddenTexts } from "./frame_flaws.mjs";
-import { ALL_CASES, page, painted, seeds, shot } from "./lib.mjs";
+import { ALL_CASES, page, seeds, shot } from "./lib.mjs";
 import { button, openLive } from "./playground.mjs";
+import { painted } from "./rest.mjs";
 import { flaws, overlappingLabels } from "./stage_flaws.mjs";
 import { filled } from "./timing.mjs";
 

@@ -11,6 +11,7 @@ import { binary } from "./cli.mjs";
 import { button, classOf, download, handedIn, link, upload } from "./homework.mjs";
 import { below, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
+import { address } from "./rest.mjs";
 import { openToday } from "./story.mjs";
 
 const [TURNS] = problemFiles();
@@ -167,8 +168,8 @@ test("a class with odd files gets the terminal's table, and each failure opens i
     await run.reload();
     await run.getByText("This is the answer of Bo, in bo").waitFor();
     assert.match(await run.title(), /^Bo, in /);
-    assert.match(run.url(), /&(program|e|edits)=/);
-    assert.doesNotMatch(run.url(), /by=/);
+    assert.match(await address(run), /&(program|e|edits)=/);
+    assert.doesNotMatch(await address(run), /by=/);
     await shot(run, `homework-opened-${index}`);
     await run.close();
   }

@@ -2,9 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { eventually } from "./engines/poll.mjs";
 import { ASSIGNMENT, attack, button, handIn, hasSolved, openFile, sign } from "./homework.mjs";
 import { ALL_CASES, page, seeds } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
+import { address } from "./rest.mjs";
 import { TODAY, openToday } from "./story.mjs";
 
 const SEEDS = seeds(1, 20, { first: 1 });
@@ -113,14 +115,14 @@ class Computer {
 
   async exercise() {
     const { tab, pause } = await this.tabFor("exercise");
-    const [fix, address] = [tab.getByRole("switch", { name: /Reject stale writes/ }).first(), tab.url()];
+    const [fix, before] = [tab.getByRole("switch", { name: /Reject stale writes/ }).first(), await address(tab)];
     await fix.click();
     const edits = [pause, await fix.isChecked() && FIX].filter(Boolean);
     if (edits.length > 0) this.work.attempt(EXERCISE, edits, this.series.step);
     this.work.pass(EXERCISE, edits, this.series.step);
     // The address follows once the run rests. A reload then shows the same run.
     await tab.locator("#lesson").press("End");
-    await tab.waitForURL((url) => url.href !== address);
+    await eventually(async () => assert.notEqual(await address(tab), before));
   }
 
   async reload() {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { appendFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { eventually } from "./engines/poll.mjs";
 import { imitate } from "./hosts.mjs";
 import { installed } from "./installed.mjs";
 import { ROOT, page, running, sample, shot } from "./lib.mjs";
@@ -93,10 +94,8 @@ for (const kind of ["plain", "cloudflare"]) {
     await mkdir(path("host"));
     await writeFile(path("host/index.html"), "<h1>The course has moved</h1>");
     await sees("", "The course has moved");
-    await tab.evaluate(() => setInterval(async () => {
-      globalThis.left = (await caches.keys()).length + (await navigator.serviceWorker.getRegistrations()).length;
-    }, 50));
-    await tab.waitForFunction(() => globalThis.left === 0);
+    const left = () => tab.evaluate(async () => (await caches.keys()).length + (await navigator.serviceWorker.getRegistrations()).length);
+    await eventually(async () => assert.equal(await left(), 0));
   }));
 }
 

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, pressKeys, step } from "./lesson_page.mjs";
-import { page, passes } from "./lib.mjs";
+import { page } from "./lib.mjs";
+import { atRest } from "./rest.mjs";
 import { inSight, openTools } from "./workbench.mjs";
 
 const LONGEST = "#/lesson/renewal-is-not-ownership";
@@ -56,7 +57,7 @@ test("a long program shows its current line, and a short one all lines", page(as
     });
   });
   const long = await openTools(open, `${LONGEST}?event=60`, "Inspect");
-  await passes(long, 100);
+  await atRest(long);
   const lines = (await linesOf(long)).filter(([current]) => current);
   assert.ok(lines.some(([, seen]) => seen), "the current line");
   const short = await openTools(open, `${RACE}?event=60`, "Inspect");

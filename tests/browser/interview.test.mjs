@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, sideways } from "./lesson_page.mjs";
-import { drawn, page } from "./lib.mjs";
+import { page } from "./lib.mjs";
+import { atRest, drawn } from "./rest.mjs";
 import { openToday } from "./story.mjs";
 
 const link = (tab, name) => tab.getByRole("link", { name });
@@ -53,7 +54,7 @@ test("the plan is on the first screen, follows the candidate's progress, and lea
   const { y, height } = await next("Read the article").boundingBox();
   assert.ok(y + height <= 650);
   assert.equal(await link(tab, /^Choose a design/).getAttribute("href"), "advisor.html");
-  await tab.waitForLoadState("networkidle");
+  await atRest(tab);
   await next("Read the article").click();
   await tab.locator("#the-debate").scrollIntoViewIfNeeded();
   await tab.waitForFunction(() => Object.keys(localStorage).some((key) => key.endsWith("read.article.html")));
@@ -71,7 +72,7 @@ test("the plan is on the first screen, follows the candidate's progress, and lea
 test("a senior round's answer says what is simulated, and leads to the walk-through", page(async ({ open }) => {
   const tab = await openRoom(open, "#regions/answer");
   await tab.locator("#regions").getByText("The simulator has no regions.").waitFor();
-  await tab.waitForLoadState("networkidle");
+  await atRest(tab);
   await link(tab, /^Walk-through/).click();
   await tab.locator("section:target", { hasText: "Two regions" }).waitFor();
 }));
@@ -80,11 +81,11 @@ test("the typed answer waits while the candidate solves a problem", page(async (
   const tab = await openRoom(open, "#flash-sale", PHONE);
   await tab.getByRole("textbox").fill("One guarded update.");
   // Chromium logs an error if the room is left while it loads the program ahead.
-  await tab.waitForLoadState("networkidle");
+  await atRest(tab);
   await link(tab, "Now show it in the simulator").click();
   await tab.frameLocator("iframe").locator("#main").waitFor();
   await tab.locator("#asked").waitFor();
-  await tab.waitForLoadState("networkidle");
+  for (const frame of tab.frames()) await drawn(frame);
   await link(tab, "Solve it as a problem").click();
   await tab.getByRole("button", { name: /^Attack/ }).waitFor();
   await tab.getByRole("heading", { name: "The last seat" }).waitFor();
@@ -97,7 +98,7 @@ test("the ticks wait while the candidate reads the lesson, and the answer counts
   await link(tab, "Skip to the model answer").click();
   const points = tab.getByRole("checkbox");
   for (const index of [0, 2]) await points.nth(index).check();
-  await tab.waitForLoadState("networkidle");
+  await atRest(tab);
   await link(tab, /^Lesson: /).click();
   await tab.locator("#main").waitFor();
   await tab.goBack();

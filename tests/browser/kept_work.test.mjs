@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { ASSIGNMENT, attack, button, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
-import { SUB_PATH, page, passes, running, shot } from "./lib.mjs";
+import { SUB_PATH, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { TODAY, openToday } from "./story.mjs";
 import { changeSettings, editsOf, showTools } from "./workbench.mjs";
@@ -281,7 +281,6 @@ test("a run that is still playing outlasts a reload", page(async ({ open }) => {
   const tab = await openToday(open, "lessons/break-it.html#edition=2&level=help");
   await button(tab, /^Pause (Client )?A/).first().click();
   await tab.locator("#lesson[data-playing]").waitFor();
-  await passes(tab, 100);
   await tab.reload();
   await running(tab);
   assert.match((await editsOf(tab)).join(), /pause client-a/);

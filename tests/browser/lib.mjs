@@ -5,6 +5,7 @@
 //     import { page, shot } from "./lib.mjs";
 //     test("…", page(async ({ open }) => { const tab = await open("#…"); … }));
 //
+// Each input returns once the page has done its work, as `rest.mjs` explains.
 // A test also fails when the page logs an error, throws, or sends a request to another origin.
 
 import assert from "node:assert/strict";
@@ -17,6 +18,7 @@ import { after } from "node:test";
 import { chromium } from "playwright-core";
 import { PATIENCE_MS } from "./engines/poll.mjs";
 import { findProgram } from "./engines/programs.mjs";
+import { ignorePending, keepOwnFrames, painted, waitAroundInput } from "./rest.mjs";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
 export const ROOT = join(HERE, "..", "..");
@@ -185,40 +187,7 @@ after(async () => {
   await (await shared.server)?.close();
 });
 
-// ---- Input ---------------------------------------------------------------------------------------------------------
-
-/**
- * Waits until the page has rendered the last input and moved the focus.
- * A slow page renders over several tasks. Any pointer event makes it finish first.
- */
-export async function drawn(tab) {
-  const finished = tab.evaluate(async () => {
-    const flush = () => dispatchEvent(new PointerEvent("pointerdown"));
-    const nextTask = () => new Promise((next) => { setTimeout(next); });
-    flush();
-    // The first tool waits for the workbench's code. A test that holds that code back must not hang here.
-    const deadline = Date.now() + 60_000;
-    while (document.querySelector(".notice.waiting") && Date.now() < deadline) await nextTask();
-    flush();
-    // The page moves the focus in the next task.
-    await nextTask();
-    flush();
-  });
-  // A press may lead to another page, or close this one: then there is nothing to wait for.
-  await finished.catch(() => {});
-}
-
-/**
- * Waits on the page's own timer.
- * Unlike a wait in Node, this guarantees that the page's earlier timers have fired.
- */
-export const passes = (tab, milliseconds) => tab.evaluate((all) => new Promise((next) => { setTimeout(next, all); }), milliseconds);
-
-/** Waits until the address shows the last input. After quick input, the page writes it up to 350 ms late, and a reload would lose it. */
-export const addressWritten = (tab) => passes(tab, 400);
-
-/** Waits for two frames, so that the page has drawn what it left to its next frame. */
-export const painted = (tab) => tab.evaluate(() => new Promise((next) => { requestAnimationFrame(() => requestAnimationFrame(next)); }));
+// ---- Motion --------------------------------------------------------------------------------------------------------
 
 /** The scroll position, once the page has stopped moving. */
 export const scrolled = (tab) => tab.evaluate(async () => {
@@ -250,30 +219,6 @@ export async function hurried(tab, wait) {
 
 /** A press may lead to another page, which then plays at its usual pace. */
 const leftPage = () => {};
-
-const waits = (act, tab) => async function (...args) {
-  const result = await act.apply(this, args);
-  if (waitingTabs.has(tab ?? this.page())) await drawn(tab ?? this.page());
-  return result;
-};
-
-/** The tabs whose input methods wait for rendering. A tab without scripts needs no wait. */
-const waitingTabs = new WeakSet();
-let locatorsWait = false;
-
-/** Makes the tab's input methods wait for rendering. Only `down` and `up` of a key return at once. */
-function waitAfterInput(tab) {
-  waitingTabs.add(tab);
-  tab.keyboard.press = waits(tab.keyboard.press, tab);
-  tab.keyboard.type = waits(tab.keyboard.type, tab);
-  tab.mouse.click = waits(tab.mouse.click, tab);
-  tab.mouse.up = waits(tab.mouse.up, tab);
-  tab.touchscreen.tap = waits(tab.touchscreen.tap, tab);
-  if (locatorsWait) return;
-  locatorsWait = true;
-  const locators = Object.getPrototypeOf(tab.locator("body"));
-  for (const name of ["check", "click", "fill", "press", "selectOption", "tap"]) locators[name] = waits(locators[name]);
-}
 
 // ---- Pages ---------------------------------------------------------------------------------------------------------
 
@@ -330,7 +275,8 @@ async function emptyProfile(browser, url, options) {
   const keeper = plainSites.has(url) ? await context.newPage() : null;
   await keeper?.goto(`${url}favicon.svg`);
   if (options.javaScriptEnabled !== false) {
-    context.on("page", waitAfterInput);
+    await context.addInitScript(keepOwnFrames);
+    context.on("page", waitAroundInput);
     if (keeper) await keepSweeperCompiled(keeper, plainSites.get(url));
   }
   return { kind, context, keeper };
@@ -363,7 +309,7 @@ function forProfileAndTab({ viewport, colorScheme, reducedMotion, permissions, .
  *
  * - `open(hash, options)`: opens the page in an empty profile and waits until the program runs (unless
  *   `options.started` is false); `options` are `viewport`, `colorScheme`, `reducedMotion`, `url` (of another server),
- *   `alsoAllow` (a second origin of the test) and whatever else a Playwright context takes;
+ *   `alsoAllow` (a second origin of the test), `ignoring` (names for `ignorePending`) and whatever else a Playwright context takes;
  * - `trouble`: `errors`, `foreign` and `requests` so far. A test that provokes an error empties `trouble.errors`.
  */
 export function page(body) {
@@ -372,13 +318,14 @@ export function page(body) {
     const cleanUps = [];
     // One place for all profiles, so that a test may open the page more than once.
     const trouble = { errors: [], foreign: [], requests: [] };
-    const open = async (hash = "", { url, started = true, alsoAllow, ...options } = {}) => {
+    const open = async (hash = "", { url, started = true, alsoAllow, ignoring = [], ...options } = {}) => {
       url ??= (await sharedServer()).url;
       const [profileOptions, prepare] = forProfileAndTab(options);
       const profile = await emptyProfile(browser, url, profileOptions);
       const unwatch = watch(profile.context, [new URL(url).origin, alsoAllow], trouble);
       cleanUps.push(unwatch, () => giveBack(profile));
       const tab = await profile.context.newPage();
+      ignorePending(tab, ...ignoring);
       await prepare(tab);
       await tab.goto(url + addressOf(hash));
       if (started) await running(tab);
@@ -408,7 +355,6 @@ export async function running(tab) {
   assert.equal(await state.jsonValue(), "running");
   // The diagram adapts its width after the first layout.
   await painted(tab);
-  await drawn(tab);
 }
 
 /** Waits until the focused element has this id, or matches this pattern. */

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, openLesson, step, verdict } from "./lesson_page.mjs";
-import { drawn, focusIs, page, passes } from "./lib.mjs";
+import { focusIs, page } from "./lib.mjs";
+import { drawn } from "./rest.mjs";
 import { TODAY } from "./story.mjs";
 
 const part = (open, id, options) => openLesson(open, `#/lesson/break-it?part=${id}`, { url: TODAY.url, ...options });
@@ -92,8 +93,8 @@ test("a finger drags a number in the words, and a tap selects it", page(async ({
   await touch("touchStart", [{ x, y }]);
   for (const by of [20, 30, 40]) await touch("touchMove", [{ x: x + by, y }]);
   await tab.locator('#live-pause[aria-valuenow="14"]').waitFor();
-  // The finger rests first. After a fling, Chromium takes the next tap as the end of that fling.
-  await passes(tab, 200);
+  // eslint-disable-next-line no-restricted-syntax -- the finger must rest, or Chromium sees a fling and takes the next tap as its end
+  await tab.waitForTimeout(200);
   await touch("touchEnd", []);
   await field.tap();
   await focusIs(tab, "live-pause");

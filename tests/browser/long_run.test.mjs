@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inSight } from "./actions.mjs";
 import { button, hash, openLesson } from "./lesson_page.mjs";
-import { SUB_PATH, TESTED, addressWritten, page, passes, running, sample, serveDist, shot } from "./lib.mjs";
+import { SUB_PATH, TESTED, page, running, sample, serveDist, shot } from "./lib.mjs";
+import { atRest, painted } from "./rest.mjs";
 import { shareMore } from "./workbench.mjs";
 
 /** The limit on DOM elements, for any run. */
@@ -83,7 +84,7 @@ for (const viewport of sample(VIEWPORTS, 2, 1)) {
       const seen = new Map();
       for (const share of [0.5, 0.1, 0.9, 0.3, 0.5, 0.9, 0.1]) {
         await seek(tab, share);
-        await passes(tab, 120);
+        await painted(tab);
         const step = await at(tab);
         assert.equal(seen.get(share) ?? step, step, `${share} of the run is one step`);
         seen.set(share, step);
@@ -130,7 +131,6 @@ for (const viewport of sample(VIEWPORTS, 2, 1)) {
       await tab.getByRole("dialog").waitFor({ state: "detached" });
 
       // The address leads back to the very step.
-      await addressWritten(tab);
       const step = await at(tab);
       await tab.reload();
       await running(tab);
@@ -152,7 +152,7 @@ for (const viewport of sample(VIEWPORTS, 2, 0)) {
     for (let place = 1; place <= 12; place += 1) {
       await seek(tab, place / 12);
       // The log fills again when scrubbing stops.
-      await passes(tab, 600);
+      await atRest(tab);
       counts.push(await small(tab, `at ${place} of 12`));
     }
     await seek(tab, 0.5);

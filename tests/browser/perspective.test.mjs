@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { eventually } from "./engines/poll.mjs";
 import { PHONE, button, heard, sideways } from "./lesson_page.mjs";
 import { below, focusIs, page, shot } from "./lib.mjs";
+import { address } from "./rest.mjs";
 import { openTools, showEveryMessage } from "./workbench.mjs";
 
 const RACE = "#/lesson/lease-expiration?run=fixed&event=200";
@@ -100,10 +102,10 @@ test("through the eyes of A there is nothing of B, of pauses and of verdicts; Es
   await tab.keyboard.press("Home");
   await tab.keyboard.press("ArrowRight");
   await tab.keyboard.press("ArrowRight");
-  assert.match(await heard(tab), /^\d+\.\d+ s\. /);
+  await eventually(async () => assert.match(await heard(tab), /^\d+\.\d+ s\. /));
   // The address holds the perspective, so a reload or a link restores it.
   await tab.waitForFunction(() => location.hash.includes("view=as-client-a"));
-  const same = await inspect(open, below(tab.url()));
+  const same = await inspect(open, below(await address(tab)));
   await same.getByRole("img", { name: /^What Client A has seen/ }).waitFor();
   await tab.keyboard.press("Escape");
   await hears(tab, "You can see all nodes again");
@@ -133,7 +135,7 @@ test("the cluster is one key away, also in the workbench, and an old link to the
   await cluster(tab).waitFor();
   await tab.waitForFunction(() => location.hash.includes("view=topology"));
   await accessible(tab);
-  const phone = await inspect(open, below(tab.url()), PHONE);
+  const phone = await inspect(open, below(await address(tab)), PHONE);
   await cluster(phone).waitFor();
   assert.ok((await sideways(phone)) <= 0);
   await shot(phone, "cluster-in-workbench");

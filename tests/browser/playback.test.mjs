@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RACE, button, openLesson, pressKeys, stage, step, verdict } from "./lesson_page.mjs";
-import { page, passes } from "./lib.mjs";
+import { page } from "./lib.mjs";
+import { atRest, framesRequested } from "./rest.mjs";
 import { main, nextSlide, slide } from "./story.mjs";
 import { changeSettings, openTools, playButton, showTools } from "./workbench.mjs";
 
@@ -35,7 +36,9 @@ test("nothing starts by itself, and nothing is drawn while time stands", page(as
   });
   await tab.goto(`${tab.url()}lessons/lease-expiration.html`);
   await stage(tab).waitFor();
-  await passes(tab, 3000);
+  await atRest(tab);
+  // eslint-disable-next-line no-restricted-syntax -- the page does not count long timers, and one of them might start the run.
+  await tab.waitForTimeout(3000);
   assert.equal(await step(tab), 0);
   assert.equal(await tab.evaluate(() => globalThis.framesAsked), 0);
 
@@ -44,7 +47,8 @@ test("nothing starts by itself, and nothing is drawn while time stands", page(as
   await tab.waitForFunction(() => globalThis.framesAsked > 3, null, { polling: 50 });
   while ((await slide(tab)) !== "question.1") await nextSlide(tab);
   const asked = await tab.evaluate(() => globalThis.framesAsked);
-  await passes(tab, 500);
+  await atRest(tab);
+  assert.equal(await framesRequested(tab), 0);
   assert.equal(await tab.evaluate(() => globalThis.framesAsked), asked);
 }));
 

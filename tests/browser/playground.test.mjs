@@ -6,26 +6,12 @@ import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { below, page, shot } from "./lib.mjs";
 import { WINDOW, boxes, button, chooseScenario, fix, hasFocus, live, loseMoney, mainButton, openLive, playground, says } from "./playground.mjs";
+import { framesRequested } from "./rest.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
 const hash = (tab) => playground(tab).locator(".stage").getAttribute("data-run-hash");
 const diagram = (tab) => playground(tab).locator(".diagram-pane");
-
-/** The number of animation frames that the page requests in 300 ms. */
-const frames = (tab) => tab.evaluate(async () => {
-  const pause = (ms) => new Promise((next) => { setTimeout(next, ms); });
-  await pause(200);
-  const real = globalThis.requestAnimationFrame;
-  let count = 0;
-  globalThis.requestAnimationFrame = (call) => {
-    count += 1;
-    return real(call);
-  };
-  await pause(300);
-  globalThis.requestAnimationFrame = real;
-  return count;
-});
 
 test("two presses lose money and one more saves it, and nothing moves meanwhile", { concurrency: true }, async (t) => {
   const tabs = { Lease: WINDOW, ZooKeeper: PHONE, Redlock: { ...WINDOW, reducedMotion: "reduce", colorScheme: "dark" } };
@@ -37,7 +23,7 @@ test("two presses lose money and one more saves it, and nothing moves meanwhile"
     assert.ok(places.every((place) => place.bottom <= tab.viewportSize().height), "the main button is on the first screen");
     await loseMoney(tab);
     await shot(tab, `playground-${name}`);
-    assert.equal(await frames(tab), 0);
+    assert.equal(await framesRequested(tab), 0);
     await accessible(tab);
     await mainButton(tab).click();
     await says(tab, "stale write is rejected");
@@ -252,7 +238,7 @@ test("the main button skips the beats, and a late key does not do the stop's pre
     for (let presses = 0; presses < 2; presses += 1) {
       document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
       await Promise.resolve();
-      dispatchEvent(new PointerEvent("pointerdown"));
+      dispatchEvent(new Event("flush"));
     }
   });
   await says(tab, "Now pause A");
@@ -287,21 +273,21 @@ test("a link of version 0.3.0 opens its run", page(async ({ open }) => {
 
 test("no frames are drawn while time is stopped, out of sight or in another view", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW, "#/play?part=free&time=5s");
-  assert.equal(await frames(tab), 0);
+  assert.equal(await framesRequested(tab), 0);
   await button(tab, "Play").click();
-  assert.ok(await frames(tab) > 0);
+  assert.ok(await framesRequested(tab) > 0);
   await tab.evaluate(() => scrollTo(0, 2000));
-  assert.equal(await frames(tab), 0);
+  assert.equal(await framesRequested(tab), 0);
   await tab.getByRole("link", { name: "Teachers", exact: true }).click();
-  assert.equal(await frames(tab), 0);
+  assert.equal(await framesRequested(tab), 0);
   await tab.getByRole("link", { name: "Lockscope", exact: true }).click();
   await tab.evaluate(() => scrollTo(0, 0));
-  assert.ok(await frames(tab) > 0);
+  assert.ok(await framesRequested(tab) > 0);
   await button(tab, "Stop").click();
-  assert.equal(await frames(tab), 0);
+  assert.equal(await framesRequested(tab), 0);
   await button(tab, "Start again").click();
   await mainButton(tab).click();
-  assert.ok(await frames(tab) > 0);
+  assert.ok(await framesRequested(tab) > 0);
 }));
 
 test("Step and Back go call by call, and the badges follow", page(async ({ open }) => {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { eventually } from "./engines/poll.mjs";
 import { below, page, sample, shot } from "./lib.mjs";
 import { openToday } from "./story.mjs";
 import { loadTools, shareMore } from "./workbench.mjs";
@@ -96,8 +97,7 @@ test("a lesson prints as its film strip, and nothing of it is in the page otherw
   await tab.emulateMedia({ media: "screen" });
   await tab.locator(".handout").waitFor({ state: "detached" });
   // The picture has the screen's width again in a moment.
-  await tab.waitForFunction((wanted) => document.querySelectorAll("*").length === wanted, before).catch(() => {});
-  assert.equal(await nodes(), before);
+  await eventually(async () => assert.equal(await nodes(), before));
 }));
 
 test("the first, a later and the last slide print the whole story, as the static page does", page(async ({ open }) => {

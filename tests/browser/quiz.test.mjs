@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button } from "./lesson_page.mjs";
 import { DIST, below, page } from "./lib.mjs";
+import { address, atRest } from "./rest.mjs";
 import { LESSON_IDS, main, nextSlide, openToday, reaches } from "./story.mjs";
 
 const { instances } = JSON.parse(readFileSync(join(DIST, "lessons/quiz.json")));
@@ -43,7 +44,7 @@ test("a wrong belief leads from the quiz to its idea, and comes again with other
   await button(tab, "Next: Interview").click();
   await tab.locator("#revision li").first().getByText("A long enough TTL removes the race.").waitFor();
   await accessible(tab);
-  await tab.waitForLoadState("networkidle");
+  await atRest(tab);
   await link(tab, "Try it with other numbers").click();
   await answerAll(tab);
   assert.ok(roundOf(tab).every((instance) => offers(instance, "M4") && !first.includes(instance)));
@@ -58,7 +59,7 @@ test("a wrong belief leads from the quiz to its idea, and comes again with other
   const index = predictions.findIndex((prediction) => offers({ prediction }, "M4"));
   await visit(tab, `lessons/${id}.html#part=question.${index + 1}`);
   await tab.locator("button.answer", { hasText: predictions[index].answers.find(({ misconception }) => misconception === "M4").text }).click();
-  await tab.waitForLoadState("networkidle");
+  await atRest(tab);
   await visit(tab, "../interview.html");
   await tab.locator("#revision li").first().getByText("A long enough TTL removes the race.").waitFor();
 }));
@@ -74,7 +75,7 @@ test("a question has no buttons for faults, its premise stays, and the next roun
   await tab.locator("button.answer").first().click();
   await reaches(tab, "answer.1");
   assert.equal(await tab.locator(".given:visible").innerText(), premise);
-  await tab.waitForLoadState("networkidle");
+  await atRest(tab);
   await visit(tab, "quiz.html#part=story.end");
   await reaches(tab, "story.end");
   await tab.locator(".quiz-result").waitFor();
@@ -92,7 +93,7 @@ test("a link of 0.6.0 asks its questions", page(async ({ open }) => {
 
 test("a round's address gives a class the same ten, with clicker and vote", page(async ({ open }) => {
   const teacher = await openToday(open, "lessons/quiz.html#present=1", STILL);
-  const student = await openToday(open, below(teacher.url()).split("#")[0], STILL);
+  const student = await openToday(open, below(await address(teacher)).split("#")[0], STILL);
   assert.equal(roundOf(student).length, 10);
   assert.deepEqual(roundOf(student), roundOf(teacher));
   await nextSlide(teacher);
@@ -111,7 +112,7 @@ test("a lesson's wrong guess and two drafts of a program reach another browser",
   await home.locator("button.answer", { hasText: lesson.predictions[0].answers.find(({ misconception }) => misconception).text }).click();
   while (await nextSlide(home) !== "story.end");
   await link(home, "Quiz").waitFor();
-  await home.waitForLoadState("networkidle");
+  await atRest(home);
   for (const tab of [home, office]) await visit(tab, "my-work.html");
   const [download] = await Promise.all([home.waitForEvent("download"), button(home, "Save to a file").click()]);
   await office.locator("input[type=file]").setInputFiles(await download.path());

@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { KEYS, PHONE, dialog, sideways, verdict } from "./lesson_page.mjs";
-import { below, page, painted, passes, running } from "./lib.mjs";
+import { below, page, running } from "./lib.mjs";
+import { address, atRest } from "./rest.mjs";
 import { openToday } from "./story.mjs";
 
 const button = (within, name) => within.getByRole("button", { name, exact: true });
@@ -46,7 +47,7 @@ test("an incident is built by hand, saved, shared and exported", page(async ({ o
   assert.equal((await lockscope(["run", await (await download).path()])).hash, built);
 
   await tab.waitForURL(/&e=/);
-  assert.equal(await hash(await openToday(open, below(tab.url()))), built);
+  assert.equal(await hash(await openToday(open, below(await address(tab)))), built);
   await tab.goto(new URL("sandbox.html", tab.url()).href);
   await running(tab);
   await tab.getByText("Save this run").click();
@@ -113,8 +114,7 @@ test("a typed answer stays when a phone's keyboard shrinks the page", page(async
   const ttl = dialog(tab).getByLabel(/^3\./);
   await ttl.fill("20");
   await tab.setViewportSize({ width: 390, height: 500 });
-  await painted(tab);
-  await passes(tab, 500);
+  await atRest(tab);
   assert.equal(await ttl.inputValue(), "20");
 }));
 

@@ -9,7 +9,8 @@ import { pid } from "node:process";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hash } from "./lesson_page.mjs";
-import { SUB_PATH, addressWritten, below, focusIs, page, passes, running, shot } from "./lib.mjs";
+import { SUB_PATH, below, focusIs, page, running, shot } from "./lib.mjs";
+import { address, atRest, framesRequested, ignorePending, painted } from "./rest.mjs";
 import { nextSlide, slide } from "./story.mjs";
 import { addEdits, editsOf, openTask, playButton, showTools, tool, workbench } from "./workbench.mjs";
 
@@ -34,7 +35,6 @@ const keeps = (tab, ...texts) => tab.waitForFunction(
   ([key, all]) => all.every((text) => (localStorage.getItem(key) ?? "").includes(text)), [KEY, texts]);
 
 async function reload(tab) {
-  await addressWritten(tab);
   await tab.reload();
   await running(tab);
 }
@@ -48,7 +48,7 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
   while (!(await slide(tab)).startsWith("answer.")) await nextSlide(tab);
   const feedback = await tab.locator(".feedback").innerText();
   await tab.waitForURL(/part=answer/);
-  const answered = tab.url();
+  const answered = await address(tab);
   await add(tab, "at 5s crash client-b");
   await showTools(tab);
   await switchOf(tab).click();
@@ -87,12 +87,13 @@ test("branches, undo, predictions and solved tasks survive a reload", page(async
 
 test("a first answer is saved even if the tab closes at once, and no further code arrives", page(async ({ open }) => {
   const tab = await open(`${LESSON}?part=question.1`, { reducedMotion: "reduce" });
-  const [context, address] = [tab.context(), tab.url()];
+  const [context, question] = [tab.context(), await address(tab)];
+  ignorePending(tab, "saved work", "workbench");
   await tab.route(/\.wasm/, () => {});
   await tab.locator("#predict button").first().click();
   await tab.close({ runBeforeUnload: true });
   const next = await context.newPage();
-  await next.goto(address.replace("question.1", "answer.1"));
+  await next.goto(question.replace("question.1", "answer.1"));
   await next.locator(".answer.guessed").waitFor();
 }));
 
@@ -127,7 +128,7 @@ test("branches are opened, named, deleted and brought back with keys alone", pag
 test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => {
   const one = await open(`${LESSON}?event=200`);
   const two = await one.context().newPage();
-  await two.goto(one.url());
+  await two.goto(await address(one));
   await running(two);
   await Promise.all([add(one, "at 5s crash client-b"), add(two, "at 6s crash client-a")]);
   for (const tab of [one, two]) {
@@ -136,9 +137,10 @@ test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => 
   }
   assert.deepEqual((await rows(one)).sort(), (await rows(two)).sort());
   await keeps(one, "crash client-b", "crash client-a");
-  for (const tab of [one, two]) await passes(tab, 500);
+  // A write in one tab may cause one in the other.
+  for (const tab of [one, two, one, two]) await atRest(tab);
   const text = await kept(one);
-  await passes(one, 700);
+  for (const tab of [one, two, one, two]) await atRest(tab);
   assert.equal(await kept(one), text, "nobody writes any more");
   // Each tab undoes its own edit.
   for (const [tab, edit] of [[one, "at 5s crash client-b"], [two, "at 6s crash client-a"]]) {
@@ -308,8 +310,7 @@ for (const [what, fragment, words] of [
 test("the address carries twenty edits in three hundred characters and brings the same run", page(async ({ open }) => {
   const tab = await open(`${LESSON}?event=200`);
   for (let n = 1; n < 20; n += 1) await add(tab, `at ${5100 + 37 * n}ms send resource ${n}`);
-  await tab.waitForFunction(() => location.hash.includes("&e="));
-  await passes(tab, 300);
+  assert.match(await address(tab), /#.*&e=/);
   // The list shows the latest branches. A button reveals the older ones.
   const latest = await rows(tab);
   assert.equal(latest.length, 6);
@@ -317,9 +318,9 @@ test("the address carries twenty edits in three hundred characters and brings th
   assert.equal((await rows(tab)).length, 15, "with the one on screen");
   await tab.getByRole("button", { name: "Show the latest" }).click();
   assert.deepEqual(await rows(tab), latest);
-  const address = new URL(tab.url()).hash;
-  assert.ok(address.length <= 300, `${address.length}: ${address}`);
-  const other = await open(below(tab.url()));
+  const fragment = new URL(await address(tab)).hash;
+  assert.ok(fragment.length <= 300, `${fragment.length}: ${fragment}`);
+  const other = await open(below(await address(tab)));
   assert.deepEqual([await hash(other), await step(other), await editsOf(other)], [await hash(tab), await step(tab), await editsOf(tab)]);
   assert.equal(await other.locator(".about-link").count(), 0);
 }));
@@ -354,9 +355,10 @@ test("a tab that was hidden for a minute while playing goes on where it stopped"
   await playButton(tab).click();
   await tab.waitForFunction(() => globalThis.shownMicros() > 100_000);
   await tab.evaluate(() => globalThis.hide());
-  await passes(tab, 200);
+  await painted(tab);
   const before = [await at(), await step(tab)];
-  await passes(tab, 300);
+  await atRest(tab);
+  assert.equal(await framesRequested(tab), 0);
   assert.deepEqual([await at(), await step(tab)], before, "nothing moves while it is hidden");
   const next = await tab.evaluate(async (hiddenAt) => {
     globalThis.comeBack();

@@ -2,8 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { eventually } from "./engines/poll.mjs";
 import { RACE, button, dialog, hash, heard, openLesson, pressKeys, stage, step } from "./lesson_page.mjs";
-import { below, drawn, focusIs, page } from "./lib.mjs";
+import { below, focusIs, page } from "./lib.mjs";
+import { drawn } from "./rest.mjs";
 import { changeSettings, editsOf, openTools, playButton, showEveryMessage } from "./workbench.mjs";
 
 test("a lesson listens to keys as soon as it is open", page(async ({ open }) => {
@@ -38,7 +40,7 @@ test("a lane is selected by keys, is seen and said, and P, X and C act on it", p
   const tab = await openTools(open, RACE, "Inspect");
   const before = await hash(tab);
   await pressKeys(tab, "ArrowRight", "ArrowRight", "]");
-  assert.equal(await heard(tab), "Client B is selected.");
+  await eventually(async () => assert.equal(await heard(tab), "Client B is selected."));
   assert.match(await tab.locator(".lane.selected").getAttribute("aria-label"), /^B: .*selected$/);
   assert.equal(await tab.locator("#program").getAttribute("aria-label"), "Client B’s program");
 

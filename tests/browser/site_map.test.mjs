@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { DIST, page } from "./lib.mjs";
+import { address, atRest } from "./rest.mjs";
 import { openToday } from "./story.mjs";
 
 const ORIGIN = "https://site.test";
@@ -53,11 +54,11 @@ test("the start page's lists have every lesson, case and problem", () => {
 });
 
 test("without a repository, a report offers a text to copy, with the address of the moment", page(async ({ open }) => {
-  for (const [address, options] of [["lessons/fencing-tokens.html#part=story.end", {}], ["article.html#reads=9s", {}], ["lessons/herd.html", PHONE]]) {
-    const tab = await openToday(open, address, { started: address.startsWith("lessons"), ...options });
-    await tab.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.includes("report.js")));
+  for (const [path, options] of [["lessons/fencing-tokens.html#part=story.end", {}], ["article.html#reads=9s", {}], ["lessons/herd.html", PHONE]]) {
+    const tab = await openToday(open, path, { started: path.startsWith("lessons"), ...options });
+    await atRest(tab);
     if (options === PHONE) await tab.getByRole("button", { name: "Menu" }).click();
-    const from = tab.url();
+    const from = await address(tab);
     await tab.getByRole("banner").getByRole("link", { name: "Report a mistake" }).click();
     await tab.waitForURL(/about\.html/);
     await tab.waitForFunction((start) => document.querySelector("textarea").value.startsWith(start), `Page: ${from}`);

@@ -3,34 +3,42 @@
 import { readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { SUB_PATH, TYPES, caching, passes, serveDist } from "./lib.mjs";
+import { SUB_PATH, TYPES, caching, serveDist } from "./lib.mjs";
+import { atRest } from "./rest.mjs";
 
 const QUIET_MS = 500;
+
+/** Compressed files by their paths, for all hosts that change nothing. */
+const unchanged = new Map();
 
 /**
  * Serves a site with gzip, and caches as docs/offline.md advises. `change` may rewrite a packed lesson on its way.
  * `sent` lists each answer's file and size. `drained` waits until a tab is idle and asks for nothing more, so that a
  * slow machine counts the same files as a fast one.
  */
-export async function compressingHost(site, change = (_, text) => text) {
-  const [packed, sent] = [new Map(), []];
+export async function compressingHost(site, change) {
+  const [changed, sent] = [new Map(), []];
   const intercept = async (request, response) => {
     const { pathname } = new URL(request.url, "http://localhost");
     // The browser may ask for /favicon.ico, which lies outside the site.
     if (!pathname.startsWith(SUB_PATH)) return false;
     const name = pathname.slice(SUB_PATH.length) || "index.html";
-    const file = await readFile(join(site, name)).catch(() => null);
+    const path = join(site, name);
+    const file = await readFile(path).catch(() => null);
     if (!file) return false;
-    if (!packed.has(name)) packed.set(name, gzipSync(name.endsWith(".json") ? change(name, `${file}`) : file, { level: 9 }));
-    sent.push({ name, bytes: packed.get(name).length });
+    const packed = change && name.endsWith(".json") ? changed : unchanged;
+    if (!packed.has(path)) packed.set(path, gzipSync(packed === changed ? change(name, `${file}`) : file, { level: 9 }));
+    sent.push({ name, bytes: packed.get(path).length });
     response.writeHead(200, { "Content-Type": TYPES[extname(name)], "Content-Encoding": "gzip", "Cache-Control": caching(request) });
-    return response.end(packed.get(name));
+    return response.end(packed.get(path));
   };
   const drained = async (tab) => {
     for (let before = -1; before !== sent.length;) {
       before = sent.length;
+      await atRest(tab);
       await tab.evaluate(() => document.fonts.ready.then(() => new Promise((next) => { requestIdleCallback(next); })));
-      await passes(tab, QUIET_MS);
+      // eslint-disable-next-line no-restricted-syntax -- the page cannot count the browser's own requests, such as those for pictures
+      await tab.waitForTimeout(QUIET_MS);
     }
   };
   return { ...(await serveDist({ site, intercept })), sent, drained };

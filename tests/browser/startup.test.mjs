@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { SUB_PATH, TESTED, below, page, serveDist, shot } from "./lib.mjs";
+import { address } from "./rest.mjs";
 
 const heading = (tab) => tab.getByRole("heading", { level: 1, name: "Break a distributed lock" });
 
@@ -18,7 +19,7 @@ test("the page starts below a sub-path, without errors and without another host"
   await tab.waitForFunction(() => performance.getEntriesByType("resource").some((entry) => entry.name.endsWith(".wasm")));
   await tab.getByRole("link", { name: /Break it in sixty seconds/ }).first().click();
   await tab.locator(".stage").waitFor();
-  assert.equal(below(tab.url()), "lessons/break-it.html");
+  assert.equal(below(await address(tab)), "lessons/break-it.html");
   await tab.goBack();
   await heading(tab).waitFor();
   assert.equal(await tab.title(), "Lockscope");
@@ -152,6 +153,6 @@ test("a panic covers the page with a report to copy and a way back", page(async 
   await dialog.getByRole("button", { name: "Start over" }).click();
   await heading(tab).waitFor();
   await dialog.waitFor({ state: "detached" });
-  assert.equal(new URL(tab.url()).hash, "");
+  assert.equal(new URL(await address(tab)).hash, "");
   trouble.errors.length = 0;
 }));

@@ -12,6 +12,8 @@ import { openToday } from "./story.mjs";
 const STOPS = ["Now pause A", "Now wake A", "$20 is gone", "stale write is rejected"];
 /** Holding the chunks back too would take all six of the browser's connections, and a late picture would never load. */
 const MAIN_MODULE = /lockscope_bg\.wasm/;
+/** The work that stays pending while that module is held back. */
+const ignoring = ["program"];
 
 /** A site that holds some files back until `release` is called. `release(404)` refuses them. */
 async function held(t, files) {
@@ -28,7 +30,7 @@ const words = (tab) => playground(tab).locator(".caption, .main-button").allInne
 test("the program carries on from the still that is showing, and nothing moves", { concurrency: true }, async (t) => {
   await Promise.all(sample([...STOPS.entries()], 3, 0).map(([presses, stop]) => t.test(stop, page(async ({ open, t: own }) => {
     const { url, release } = await held(own, MAIN_MODULE);
-    const tab = await open("", { url, ...(presses % 2 ? PHONE : WINDOW) });
+    const tab = await open("", { url, ignoring, ...(presses % 2 ? PHONE : WINDOW) });
     await mainButton(tab).focus();
     for (let press = 0; press < presses; press += 1) await tab.keyboard.press("Enter");
     await says(tab, stop);
@@ -43,7 +45,7 @@ test("the program carries on from the still that is showing, and nothing moves",
 
 test("a card's button turns the still too, and a double click turns only one", page(async ({ open, t }) => {
   const { url } = await held(t, MAIN_MODULE);
-  const tab = await open("", { url, ...WINDOW });
+  const tab = await open("", { url, ignoring, ...WINDOW });
   await button(tab, "Pause A").dblclick();
   await says(tab, "Now wake A");
 }));
@@ -52,7 +54,7 @@ test("a reader who has scrolled before the program arrives stays in place", page
   for (const options of [WINDOW, PHONE, { viewport: PHONE.viewport }]) {
     for (const pixelsInSight of [400, 40]) {
       const { url, release } = await held(t, MAIN_MODULE);
-      const tab = await open("", { url, ...options });
+      const tab = await open("", { url, ignoring, ...options });
       await playground(tab).evaluate((host, pixels) => scrollBy(0, host.getBoundingClientRect().bottom - pixels), pixelsInSight);
       const top = await scrolled(tab);
       release();
@@ -65,7 +67,7 @@ test("a reader who has scrolled before the program arrives stays in place", page
 
 test("a tab that is pressed before the program opens with it", page(async ({ open, t }) => {
   const { url, release } = await held(t, MAIN_MODULE);
-  const tab = await open("", { url });
+  const tab = await open("", { url, ignoring });
   await mainButton(tab).click();
   await button(tab, "ZooKeeper").click();
   await playground(tab).getByText("The simulation is loading").waitFor();

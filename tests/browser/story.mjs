@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import { PHONE } from "./lesson_page.mjs";
 import { DIST, ROOT, hurried, serveDist } from "./lib.mjs";
+import { painted } from "./rest.mjs";
 
 /** Options of `open`. A window of 1280 by 720 at 200 % zoom has 640 by 360 CSS pixels. */
 export const SIZES = { window: {}, phone: PHONE, zoomed: { viewport: { width: 640, height: 360 } } };
@@ -36,21 +37,22 @@ export const reaches = (tab, id) => hurried(tab, () => tab.locator(`#lesson[data
  * Presses Page Down until the next slide is there. A second press skips the playback.
  * Returns the slide's id once the picture has adapted to the new words.
  */
-export function nextSlide(tab) {
+export async function nextSlide(tab) {
   // One call into the page is quicker than a real key, and some tests turn hundreds of slides.
-  return tab.evaluate(async () => {
+  const id = await tab.evaluate(async () => {
     const { dataset } = document.querySelector("#lesson");
     const left = dataset.slide;
     for (let presses = 0; dataset.slide === left; presses += 1) {
       if (presses > 3) throw new Error(`The story stays at ${left}.`);
       document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
-      // No frame may pass before the next press. A pointer event makes the page finish rendering.
+      // No frame may pass before the next press.
       await Promise.resolve();
-      dispatchEvent(new PointerEvent("pointerdown"));
+      dispatchEvent(new Event("flush"));
     }
-    for (let frames = 0; frames < 2; frames += 1) await new Promise(requestAnimationFrame);
     return dataset.slide;
   });
+  await painted(tab);
+  return id;
 }
 
 /** Calls `visit` with the id of each slide, from the one on screen to the end. */
@@ -66,6 +68,6 @@ export const pressWhilePlaying = (tab, ...selectors) => tab.evaluate(async (all)
   for (const selector of ["#main", ...all]) {
     document.querySelector(selector).dispatchEvent(new MouseEvent("click", { detail: 1, bubbles: true }));
     await Promise.resolve();
-    dispatchEvent(new PointerEvent("pointerdown"));
+    dispatchEvent(new Event("flush"));
   }
 }, selectors);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { eventually } from "./engines/poll.mjs";
 import { button, hash, heard, step, verdict } from "./lesson_page.mjs";
 import { focusIs, go, page, sample, shot } from "./lib.mjs";
 import { LESSON_IDS, SIZES, main, nextSlide, openToday, pressWhilePlaying, reaches, slide, storyAddress, words } from "./story.mjs";
@@ -67,7 +68,7 @@ test("keyboard and announcements alone lead through the whole lesson", page(asyn
   ]) {
     await tab.keyboard.press(key);
     await reaches(tab, id);
-    assert.match(await heard(tab), said);
+    await eventually(async () => assert.match(await heard(tab), said));
     await focusIs(tab, id === "question.1" ? "question" : "main");
   }
   assert.equal(await tab.evaluate(() => globalThis.lockscope.siteStorage().getItem("lockscope.done.break-it")), "1");

@@ -7,6 +7,7 @@ import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
 import { PHONE, button, dialog, sideways } from "./lesson_page.mjs";
 import { DIST, page, serveDist, shot } from "./lib.mjs";
+import { ignorePending } from "./rest.mjs";
 import { main, openToday, reaches } from "./story.mjs";
 
 const measured = (tab) => tab.locator(".sweep[data-measured]").waitFor();
@@ -69,6 +70,7 @@ test("the workbench sweeps the run on screen, stops, goes on, and explains what 
   await dialog(tab).getByRole("alert").filter({ hasText: "failed to load" }).waitFor();
   trouble.errors.length = 0;
   let release;
+  ignorePending(tab, "worker");
   gate = new Promise((resolve) => { release = resolve; });
   await button(dialog(tab), "Go on").click();
   await button(dialog(tab), "Stop").click();

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, hash, sideways } from "./lesson_page.mjs";
-import { DIST, below, page, passes, running, serveDist, shot } from "./lib.mjs";
+import { DIST, below, page, running, serveDist, shot } from "./lib.mjs";
+import { address, atRest, ignorePending } from "./rest.mjs";
 import { nextSlide, openToday, reaches } from "./story.mjs";
 import { shareMore } from "./workbench.mjs";
 
@@ -17,7 +18,14 @@ async function openWaiting({ open, t }, address, options) {
   // Holding the chunks back too would take all six of the browser's connections.
   const server = await serveDist({ site: DIST, intercept: (request) => request.url.endsWith("lockscope_bg.wasm") && held });
   t.after(server.close);
-  return { tab: await open(address, { url: server.url, started: false, ...options }), release };
+  const tab = await open(address, { url: server.url, started: false, ignoring: ["program"], ...options });
+  return {
+    tab,
+    release() {
+      ignorePending(tab);
+      release();
+    },
+  };
 }
 
 for (const [size, options] of Object.entries({ window: {}, phone: PHONE })) {
@@ -43,10 +51,8 @@ for (const [size, options] of Object.entries({ window: {}, phone: PHONE })) {
 test("a reader who turns to the text keeps it when the program arrives", page(async (visit) => {
   const { tab, release } = await openWaiting(visit, FIRST);
   await tab.getByRole("link", { name: "Read as one page" }).click();
-  const arrival = tab.waitForResponse(/lockscope_bg\.wasm$/);
   release();
-  await (await arrival).finished();
-  await passes(tab, 500);
+  await atRest(tab);
   assert.ok(await tab.locator(".frame .still").first().isVisible());
   await tab.getByRole("link", { name: /^See .* in the simulation$/ }).nth(2).click();
   await running(tab);
@@ -56,8 +62,8 @@ test("a reader who turns to the text keeps it when the program arrives", page(as
 
 test("the address stays plain until the learner moves, and then holds the moment", page(async ({ open }) => {
   const tab = await openToday(open, FIRST);
-  await passes(tab, 500);
-  assert.equal(below(tab.url()), FIRST);
+  await atRest(tab);
+  assert.equal(below(await address(tab)), FIRST);
   const part = await nextSlide(tab);
   await tab.waitForURL(new RegExp(`break-it\\.html#v=.*part=${part}`));
   await tab.reload();
@@ -68,7 +74,7 @@ test("an old address leads to the lesson's page, and Back leaves it", page(async
   const tab = await openToday(open, "#/cases");
   await tab.evaluate(() => { location.hash = "#/lesson/redlock?part=majority"; });
   await reaches(tab, "majority");
-  assert.match(below(tab.url()), /^lessons\/redlock\.html#/);
+  assert.match(below(await address(tab)), /^lessons\/redlock\.html#/);
   assert.equal(await hash(tab), await hash(await openToday(open, "lessons/redlock.html#part=majority")));
   await tab.goBack();
   await tab.getByRole("heading", { level: 1, name: "Cases from real software" }).waitFor();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, hash, openLesson, pressKeys } from "./lesson_page.mjs";
-import { focusIs, page, passes, shot } from "./lib.mjs";
+import { focusIs, page, shot } from "./lib.mjs";
 import { main, openToday, words } from "./story.mjs";
 import { addEdits, inSight, openTask, openTools, showTools, tool, workbench } from "./workbench.mjs";
 
@@ -36,7 +36,6 @@ test("a challenge is done on the cluster, is decided by the run, and survives a 
   await accessible(tab);
   await shot(tab, "lesson-solved");
 
-  await passes(tab, 500);
   await tab.reload();
   await solved(tab).waitFor();
   await tab.waitForURL(/level=challenge/);

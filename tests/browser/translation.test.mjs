@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CORE } from "./lesson_page.mjs";
-import { page, passes, sample } from "./lib.mjs";
+import { page, sample } from "./lib.mjs";
 import { openLive, says } from "./playground.mjs";
+import { painted } from "./rest.mjs";
 import { eachSlide, openToday } from "./story.mjs";
 import { translatePage } from "./translator.mjs";
 
@@ -27,7 +28,8 @@ function flaws() {
 }
 
 async function check(tab, place) {
-  await passes(tab, 100);
+  await painted(tab);
+  await tab.evaluate(() => globalThis.translateNow());
   assert.deepEqual(await tab.evaluate(flaws), [], place);
 }
 

@@ -19,4 +19,5 @@ export function translatePage() {
     }
   };
   setInterval(pass, 30);
+  globalThis.translateNow = pass;
 }

@@ -5,7 +5,8 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, hash, openLesson, pressKeys, stage, step, verdict } from "./lesson_page.mjs";
-import { focusIs, page, painted, passes } from "./lib.mjs";
+import { focusIs, page } from "./lib.mjs";
+import { atRest } from "./rest.mjs";
 import { TODAY } from "./story.mjs";
 import { addEdits, editsOf, inSight, openHelp, openTools, playButton, showTools, tool, workbench } from "./workbench.mjs";
 
@@ -160,8 +161,7 @@ test("a typed token and a typed step stay through a redraw", page(async ({ open 
   const staysTyped = async (field, height) => {
     await field.fill("7");
     await tab.setViewportSize({ width: 1280, height });
-    await painted(tab);
-    await passes(tab, 500);
+    await atRest(tab);
     assert.equal(await field.inputValue(), "7");
   };
   await staysTyped(tab.getByLabel("Send a token by hand"), 650);

@@ -3,7 +3,8 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { poll } from "./poll.mjs";
+import { ADDRESS_TIMERS, INPUT_TIMERS, assertNone, listPending } from "../rest.mjs";
+import { eventually, poll } from "./poll.mjs";
 import { refusingProxy } from "./proxy.mjs";
 
 /**
@@ -30,10 +31,11 @@ import { refusingProxy } from "./proxy.mjs";
 
 /**
  * @typedef {object} Driver
- * Input returns before the page has drawn its result, so a test waits for that result. Every wait survives a navigation.
+ * Input returns once the page has done its work, as `../rest.mjs` explains. Every wait survives a navigation.
  * A `selector` is CSS and finds visible elements only. With `text`, the element must also contain that text.
  * @property {(url: string) => Promise<void>} goto Loads a new document, even if only the fragment differs.
- * @property {() => Promise<unknown>} reload
+ * @property {() => Promise<unknown>} reload Waits for the address first.
+ * @property {() => Promise<void>} atRest Waits until nothing is pending, not even a timer with a delay.
  * @property {() => Promise<unknown>} back Starts to go back. Wait for the earlier page afterwards.
  * @property {(inPage: Function, ...args: any[]) => Promise<any>} evaluate Arguments and result must be JSON.
  * @property {(inPage: Function, ...args: any[]) => Promise<any>} until Evaluates until the result is truthy, and returns it.
@@ -111,6 +113,10 @@ export async function startDriver(engine) {
     text ? `${selector} with “${text}”` : selector,
     () => controls.evaluate(`(${inPage})(${callOf(find, [selector, text])})`),
   );
+  // Events such as `hashchange` come in a later task, and may start more work. So it takes two calm looks.
+  const rest = (timers) => eventually(async () => {
+    for (let look = 0; look < 2; look += 1) assertNone(await driver.evaluate(listPending, { timers }));
+  });
 
   /** @type {Driver} */
   const driver = {
@@ -124,7 +130,8 @@ export async function startDriver(engine) {
         return true;
       });
     },
-    reload: () => controls.reload(),
+    reload: () => rest(ADDRESS_TIMERS).then(() => controls.reload()),
+    atRest: () => rest(),
     back: () => driver.evaluate(() => { setTimeout(() => history.back()); }),
     evaluate: (inPage, ...args) => controls.evaluate(callOf(inPage, args)),
     until: (inPage, ...args) => poll(callOf(inPage, args), () => driver.evaluate(inPage, ...args)),
@@ -136,14 +143,17 @@ export async function startDriver(engine) {
     async click(selector, text) {
       const [x, y] = await untilElement(restingPoint, selector, text);
       await controls.clickAt(corner[0] + x, corner[1] + y);
+      await rest(INPUT_TIMERS);
     },
-    press: (chord) => controls.press(chord.split("+")),
+    press: (chord) => controls.press(chord.split("+")).then(() => rest(INPUT_TIMERS)),
     async type(text) {
       for (const character of text) await controls.press([character]);
+      await rest(INPUT_TIMERS);
     },
     async chooseFile(selector, path) {
       await driver.until((input) => document.querySelector(input) !== null, selector);
       await controls.chooseFile(selector, path);
+      await rest(INPUT_TIMERS);
     },
     async setSize(width, height) {
       await controls.setSize(width, height);

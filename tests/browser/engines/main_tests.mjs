@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { lockscope } from "../cli.mjs";
 import { ROOT } from "../lib.mjs";
+import { eventually } from "./poll.mjs";
 
 const FIRST = "lessons/01-break-it.md";
 const PAUSED = ["--variant", "paused"];
@@ -20,7 +21,10 @@ const SYSTEMS = {
 };
 
 /** A lesson takes the focus once it listens to keys. */
-const lessonReady = (browser) => browser.until(() => document.querySelector("#lesson .stage") && document.activeElement !== document.body);
+async function lessonReady(browser) {
+  await browser.until(() => document.querySelector("#lesson .stage") && document.activeElement !== document.body);
+  await browser.atRest();
+}
 
 async function openLesson({ browser, site }, address) {
   await browser.goto(`${site}#/lesson/${address}`);
@@ -67,9 +71,9 @@ const sizeTests = Object.entries({ window: [1280, 800], phone: [390, 844] }).map
     await browser.setSize(...size);
     await openLesson(visit, "break-it?part=lost");
     await browser.see("#verdict", "Lost update");
-    assert.deepEqual(await browser.evaluate(outOfSight), []);
+    await eventually(async () => assert.deepEqual(await browser.evaluate(outOfSight), []));
     await openWorkbench(browser);
-    assert.deepEqual(await browser.evaluate(outOfSight), [], "with the workbench");
+    await eventually(async () => assert.deepEqual(await browser.evaluate(outOfSight), [], "with the workbench"));
   },
 ]);
 
@@ -177,12 +181,10 @@ export const MAIN_TESTS = {
     await browser.click("#typed-edits summary");
     await browser.click("#edit");
     await browser.type(edit);
-    // The page may still rewrite the first address. Only a change after the Enter key holds the edit.
-    await browser.evaluate(() => addEventListener("keydown", () => { globalThis.addressBefore = location.href; }, true));
     await browser.press("Enter");
     await showsEdit();
-    // The page writes both a moment after the edit.
-    await browser.until((text) => location.href !== globalThis.addressBefore && Object.values(localStorage).join().includes(text), edit);
+    await browser.atRest();
+    assert.ok(await browser.evaluate((text) => Object.values(localStorage).join().includes(text), edit));
     await browser.reload();
     await showsEdit();
 
