@@ -12,7 +12,7 @@ import { spec } from "node:test/reporters";
 const JOURNEYS = ["chromium", "first_visit"];
 /** These take longest. They start first, so that no core idles at the end. */
 const SLOW = [
-  "layouts", "webkit", "homework_series", "accessibility", "kept_work", "hosting", "keyboard", "firefox", "touch", "playground", "translation", "stage", "saved_work", "offline", "home",
+  "layouts", "webkit", "measure", "homework_series", "accessibility", "kept_work", "hosting", "keyboard", "firefox", "touch", "playground", "translation", "stage", "saved_work", "offline", "home",
   "article", "problem", "workbench", "installed", "story", "one_thumb", "homework", "advisor", "frame", "drag", "class", "finding", "cluster", "adversary", "interview",
   "debate", "print", "perspective", "sweep", "released", "long_run", "sandbox", "takeover", "determinism", "tasks", "startup", "stills", "worksheet",
 ];

@@ -1,14 +1,19 @@
 // Measures the browser figures of BENCHMARKS.md. It asserts nothing, because figures depend on the machine.
 // Frames, jumps and steps are measured with the workbench's tab Inspect open, where the page draws most.
 //
-//     cargo xtask build && node tests/browser/measure.mjs [article | line | start | core | phone | timing | cluster | frames | long | crowd | sweep | adversary | problems | grading]
+//     cargo xtask build && node tests/browser/measure.mjs [--brief] [article | line | start | core | phone | timing | cluster | frames | long | crowd | sweep | adversary | problems | grading]
+//
+// `--brief` does one short round of the first case. Its figures mean little, and `measure.test.mjs` only checks that they come.
 
+import { parseArgs } from "node:util";
+import { PATIENCE_MS } from "./engines/poll.mjs";
 import { classOf } from "./homework.mjs";
 import { CORE } from "./lesson_page.mjs";
 import { DIST, TESTED, launch } from "./lib.mjs";
-import { pauseAIn } from "./timing.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
+import { atRest, drawn } from "./rest.mjs";
 import { compressingHost, slowDown, slowProcessor } from "./slow_line.mjs";
+import { pauseAIn } from "./timing.mjs";
 import { playButton, shareMore, showTools } from "./workbench.mjs";
 
 /** Serves the released lessons, so that figures of different versions compare. */
@@ -19,10 +24,21 @@ const percentile = (values, share) => {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 };
 
-/** A figure on the slow line is the median of so many visits. */
-const VISITS = 3;
+const { values: { brief }, positionals: wanted } = parseArgs({ options: { brief: { type: "boolean" } }, allowPositionals: true });
+/** A number of rounds or a duration, and what `--brief` makes of it. */
+const amount = (usual, short) => (brief ? short : usual);
+const cases = (all) => all.slice(0, amount(all.length, 1));
+
+/** The results of the visits whose median is a figure on the slow line. An earlier visit makes the host compress the files. */
+async function visitsOf(visit) {
+  if (!brief) await visit();
+  const results = [];
+  while (results.length < amount(3, 1)) results.push(await visit());
+  return results;
+}
 
 const browser = await launch();
+browser.on("context", (context) => context.setDefaultTimeout(PATIENCE_MS));
 const wide = { viewport: { width: 1280, height: 800 } };
 const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, serviceWorkers: "block" };
 
@@ -56,7 +72,7 @@ async function slowly(site, address, secondsAtHome) {
   if (secondsAtHome) await tab.goto(site.url).then(() => tab.waitForTimeout(secondsAtHome * 1000));
   const start = Date.now();
   await tab.goto(site.url + address, { waitUntil: "commit" });
-  await tab.locator("#main").waitFor({ timeout: 60_000 });
+  await tab.locator("#main").waitFor();
   const times = await tab.waitForFunction(() => {
     const paint = performance.getEntriesByName("first-contentful-paint")[0];
     return paint && globalThis.works && [performance.timeOrigin, paint.startTime, globalThis.pressed, globalThis.works];
@@ -69,7 +85,7 @@ async function slowly(site, address, secondsAtHome) {
 }
 
 /** Runs in the page. Opens the timing diagram, and times its first band. The switch then starts a second band, during which the handle moves. */
-async function fillAndDrag() {
+async function fillAndDrag(steps) {
   const painted = () => new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
   const isBusy = () => document.querySelector(".figure-control")?.ariaBusy !== "false";
   const start = performance.now();
@@ -85,7 +101,7 @@ async function fillAndDrag() {
     return performance.now() - before;
   };
   const [whileFilling, afterwards] = [[], []];
-  while (afterwards.length < 20) afterwards.push(await step());
+  while (afterwards.length < steps) afterwards.push(await step());
   document.querySelector("[data-press=switch]").click();
   // A fast machine may finish the new band between two frames, so that it is never seen busy.
   for (let frames = 0; frames < 20 && !isBusy(); frames += 1) await painted();
@@ -123,16 +139,16 @@ async function startPageSlowly(site) {
   await tab.goto(`${site.url}favicon.svg`);
   await slowDown(tab);
   await tab.goto(site.url, { waitUntil: "commit" });
-  await tab.waitForFunction(() => globalThis.tookOver, null, { polling: 100, timeout: 120_000 });
+  await tab.waitForFunction(() => globalThis.tookOver, null, { polling: 100 });
   const times = await tab.evaluate(() => [performance.getEntriesByName("first-contentful-paint")[0].startTime, globalThis.answered, globalThis.tookOver]);
   await tab.close();
   return times;
 }
 
 /** Runs in the page. Pauses and wakes a client in turn, and returns the milliseconds from each press to the end of its frame. */
-async function pausesAndWakes(client) {
+async function pausesAndWakes([client, presses]) {
   const times = [];
-  for (let press = 0; press < 20; press += 1) {
+  for (let press = 0; press < presses; press += 1) {
     await new Promise((next) => { setTimeout(next, 100); });
     const button = document.querySelector(`.cluster :is([aria-label="Pause ${client}"], [aria-label="Wake ${client}"])`);
     const [name, start] = [button.ariaLabel, performance.now()];
@@ -145,15 +161,14 @@ async function pausesAndWakes(client) {
 }
 
 /** Runs in the page. Presses the main button up to the summary, and returns the milliseconds from each press to the end of its frame. */
-async function pressesThroughStory() {
+async function pressesThroughStory(most) {
   const [times, place] = [[], () => JSON.stringify(document.querySelector("#lesson").dataset)];
-  while (!document.querySelector(".story-end")) {
+  while (times.length < most && !document.querySelector(".story-end")) {
     await new Promise((next) => { setTimeout(next, 300); });
     const [before, start] = [place(), performance.now()];
     document.querySelector("#main").click();
     await Promise.resolve();
-    // A pointer event makes the page finish rendering.
-    dispatchEvent(new PointerEvent("pointerdown"));
+    dispatchEvent(new Event("flush"));
     await new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
     // A new question ignores the button for a moment. Those presses would flatter the median.
     if (place() !== before) times.push(performance.now() - start);
@@ -217,6 +232,12 @@ function timeFrames() {
   });
 }
 
+/** On a busy machine, a brief round may end before its first frame. */
+async function frameTimesOf(tab) {
+  await tab.waitForFunction(() => globalThis.frameTimes.length > 0, null, { polling: 100 });
+  return tab.evaluate(() => globalThis.frameTimes);
+}
+
 /** Opens the tab *Inspect*. Unlike a test's clicks, these do not wait for the workbench's code. */
 async function inspect(tab) {
   await showTools(tab);
@@ -242,7 +263,7 @@ async function frames(url, speed, most = 1e9) {
     const [step, all] = (await tab.locator(".event-number").innerText()).match(/\d+/g) ?? [];
     if (step === all) break;
   }
-  const times = await tab.evaluate(() => globalThis.frameTimes);
+  const times = await frameTimesOf(tab);
   await context.close();
   return { lanes, times };
 }
@@ -260,20 +281,22 @@ function toldPresses(where, times) {
 /** Opens an address in a tab that reports CPU time, which excludes other load on the machine. */
 async function opened(url) {
   // A first visit makes the host compress the files.
-  const first = await browser.newPage({ serviceWorkers: "block" });
-  await first.goto(url, { waitUntil: "networkidle" });
-  await first.close();
+  if (!brief) {
+    const first = await browser.newPage({ serviceWorkers: "block" });
+    await first.goto(url).then(() => atRest(first));
+    await first.close();
+  }
   const context = await browser.newContext(wide);
   const tab = await context.newPage();
   const session = await context.newCDPSession(tab);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const start = Date.now();
   await tab.goto(url);
-  await tab.locator(".stage:not(.is-still)").waitFor({ timeout: 60_000 });
+  await tab.locator(".stage:not(.is-still)").waitFor();
   const shown = Date.now() - start;
   await inspect(tab);
   // Let the start-up work finish, so that it does not count towards the first action.
-  await tab.waitForTimeout(500);
+  await atRest(tab);
   return { tab, session, shown };
 }
 
@@ -288,14 +311,14 @@ async function done(session) {
 /** Repeats an action in the page and prints its cost, drawing included. */
 async function many({ tab, session }, name, times, act) {
   const costs = [];
-  for (let i = 0; i < times; i++) {
+  for (let i = 0; i < amount(times, 2); i++) {
     const before = await done(session);
     await tab.evaluate(`(async (i) => {
       ${act}
       for (let frames = 0; frames < 3; frames++) await new Promise(requestAnimationFrame);
     })(${i})`);
     costs.push((await done(session)).map((after, which) => after - before[which]));
-    await tab.waitForTimeout(30);
+    await drawn(tab);
   }
   const [script, all] = [0, 1].map((which) => {
     const list = costs.map((cost) => cost[which]);
@@ -342,10 +365,10 @@ function dragAtOnce() {
 }
 
 /** Runs in the page. Drags through a figure's values, and times each step's script, and its whole frame. */
-async function timeSteps(figure) {
+async function timeSteps(figure, steps) {
   const [slider, times] = [figure.querySelector("[type=range]"), []];
   figure.scrollIntoView();
-  for (let step = 0; step < 120; step += 1) {
+  for (let step = 0; step < steps; step += 1) {
     await new Promise(requestAnimationFrame);
     const start = performance.now();
     slider.value = Math.abs((step % (2 * slider.max)) - slider.max);
@@ -359,27 +382,29 @@ async function timeSteps(figure) {
   return times;
 }
 
+const PRESSES = amount(20, 2);
+
 const parts = {
   async article() {
     const site = await compressingHost(DIST);
-    const visits = [];
-    for (let visit = 0; visit <= VISITS; visit += 1) {
+    const visits = await visitsOf(async () => {
       const context = await browser.newContext(wide);
       const tab = await context.newPage();
       await tab.addInitScript(dragAtOnce);
       await tab.goto(`${site.url}favicon.svg`);
       await slowDown(tab);
       await tab.goto(`${site.url}article.html`, { waitUntil: "commit" });
-      visits.push(await (await tab.waitForFunction(() => globalThis.works, null, { polling: 200 })).jsonValue());
+      const works = await (await tab.waitForFunction(() => globalThis.works, null, { polling: 200 })).jsonValue();
       await context.close();
-    }
-    console.log(`the article's first handle works after ${(percentile(visits.slice(1), 0.5) / 1000).toFixed(2)} s`);
+      return works;
+    });
+    console.log(`the article's first handle works after ${(percentile(visits, 0.5) / 1000).toFixed(2)} s`);
     const tab = await browser.newPage(phone);
     await tab.goto(`${site.url}article.html`);
     await tab.locator(".folded").evaluateAll((all) => all.forEach((section) => section.toggleAttribute("open", true)));
     await slowProcessor(tab);
-    for (const figure of await tab.locator(".figure").all()) {
-      const times = await figure.evaluate(timeSteps);
+    for (const figure of cases(await tab.locator(".figure").all())) {
+      const times = await figure.evaluate(timeSteps, amount(120, 3));
       const [script, frame] = ["script", "frame"].map((part) => percentile(times.map((step) => step[part]), 0.5).toFixed(1));
       console.log(`  a step of ${await figure.getAttribute("id")}: ${script} ms of script, ${frame} ms until it is painted`);
     }
@@ -388,27 +413,24 @@ const parts = {
   },
   async line() {
     const site = await compressingHost(DIST);
-    for (const [what, address, secondsAtHome] of [
+    for (const [what, address, secondsAtHome] of cases([
       ["the first lesson", "lessons/lease-expiration.html"],
       ["the first lesson, by its old address", "#/lesson/lease-expiration"],
       ["the first lesson, after 4 s on the start page", "lessons/lease-expiration.html", 4],
       ["a lesson on ZooKeeper", "lessons/zookeeper-recipe.html"],
-    ]) {
-      // The first visit also makes the host compress the files.
-      const visits = [];
-      for (let visit = 0; visit <= VISITS; visit += 1) visits.push(await slowly(site, address, secondsAtHome));
-      const median = (key) => (percentile(visits.slice(1).map((visit) => visit[key]), 0.5) / 1000).toFixed(2);
+    ])) {
+      const visits = await visitsOf(() => slowly(site, address, secondsAtHome));
+      const median = (key) => (percentile(visits.map((visit) => visit[key]), 0.5) / 1000).toFixed(2);
       console.log(`${what}: first paint after ${median("paint")} s, press after ${median("pressed")} s, reaction after ${median("works")} s`);
     }
     await site.close();
   },
   async start() {
     const site = await compressingHost(DIST);
-    const visits = [];
-    for (let visit = 0; visit <= VISITS; visit += 1) visits.push(await startPageSlowly(site));
-    const [shown, answered, tookOver] = [0, 1, 2].map((which) => (percentile(visits.slice(1).map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
+    const visits = await visitsOf(() => startPageSlowly(site));
+    const [shown, answered, tookOver] = [0, 1, 2].map((which) => (percentile(visits.map((visit) => visit[which]), 0.5) / 1000).toFixed(2));
     console.log(`the start page: its cluster shows after ${shown} s, the first press is answered after ${answered} s, and the program takes over after ${tookOver} s`);
-    for (const run of ["base", "zookeeper", "redlock", "base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"]) {
+    for (const run of cases(["base", "zookeeper", "redlock", "base~1s~2s~3s", "zookeeper~1s~2s", "redlock~1s~2s~3s"])) {
       const tab = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
       await tab.addInitScript(timeFrames);
       const playFrom = async (time) => {
@@ -417,11 +439,11 @@ const parts = {
         await tab.getByRole("button", { name: "Play", exact: true }).click();
       };
       await playFrom("3s");
-      await tab.waitForTimeout(10_000);
-      told(`${run}, both pictures`, await tab.evaluate(() => globalThis.frameTimes));
-      for (const time of ["3s", "100s"]) {
+      await tab.waitForTimeout(amount(10_000, 500));
+      told(`${run}, both pictures`, await frameTimesOf(tab));
+      for (const time of cases(["3s", "100s"])) {
         await playFrom(time);
-        toldPresses(`at ${time}`, await tab.evaluate(pausesAndWakes, "A"));
+        toldPresses(`at ${time}`, await tab.evaluate(pausesAndWakes, ["A", PRESSES]));
       }
       await tab.close();
     }
@@ -429,46 +451,46 @@ const parts = {
   },
   async core() {
     const site = await compressingHost(DIST);
-    for (const id of CORE) {
+    for (const id of cases(CORE)) {
       const tab = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
       await tab.goto(`${site.url}lessons/${id}.html`);
       await tab.locator("#main:focus").waitFor();
-      toldPresses(`in ${id}`, await tab.evaluate(pressesThroughStory));
+      toldPresses(`in ${id}`, await tab.evaluate(pressesThroughStory, amount(Infinity, 2)));
       await tab.close();
     }
     await site.close();
   },
   async phone() {
     const site = await compressingHost(DIST);
-    for (const run of ["base", "zookeeper", "redlock"]) {
+    for (const run of cases(["base", "zookeeper", "redlock"])) {
       const tab = await browser.newPage(phone);
       await tab.goto(`${site.url}#/play?edition=3&run=${run}&time=3s&part=free`);
       await tab.getByRole("button", { name: "Play", exact: true }).click();
       await slowProcessor(tab);
-      toldPresses(`on a phone in the tab ${run}`, await tab.evaluate(pausesAndWakes, "A"));
+      toldPresses(`on a phone in the tab ${run}`, await tab.evaluate(pausesAndWakes, ["A", PRESSES]));
       await tab.close();
     }
-    for (const id of CORE) {
+    for (const id of cases(CORE)) {
       const tab = await browser.newPage(phone);
       await tab.goto(`${site.url}lessons/${id}.html`);
       await tab.locator("#main:focus").waitFor();
       await slowProcessor(tab);
-      toldPresses(`on a phone in ${id}`, await tab.evaluate(pressesThroughStory));
+      toldPresses(`on a phone in ${id}`, await tab.evaluate(pressesThroughStory, amount(Infinity, 2)));
       await tab.close();
     }
     await site.close();
   },
   async timing() {
     const site = await compressingHost(DIST);
-    for (const [device, options] of [["a laptop", { ...wide, serviceWorkers: "block" }], ["a phone", phone]]) {
-      for (const name of ["Lease", "ZooKeeper", "Redlock"]) {
+    for (const [device, options] of cases([["a laptop", { ...wide, serviceWorkers: "block" }], ["a phone", phone]])) {
+      for (const name of cases(["Lease", "ZooKeeper", "Redlock"])) {
         const tab = await browser.newPage(options);
         await tab.goto(site.url);
         await tab.locator("#playground:not(:has([data-still])) > .play").waitFor();
         await pauseAIn(tab, name);
         await tab.getByRole("button", { name: "Play freely" }).click();
         if (options === phone) await slowProcessor(tab);
-        const { filled, whileFilling, afterwards } = await tab.evaluate(fillAndDrag);
+        const { filled, whileFilling, afterwards } = await tab.evaluate(fillAndDrag, PRESSES);
         const told = (times) => (times.length === 0 ? "no time to measure" : `${percentile(times, 0.5).toFixed(0)} ms, at most ${Math.max(...times).toFixed(0)} ms`);
         console.log(`${name} on ${device}: the band is complete after ${filled.toFixed(0)} ms; a step while it fills takes ${told(whileFilling)}, and afterwards ${told(afterwards)}`);
         await tab.close();
@@ -478,22 +500,22 @@ const parts = {
   },
   async cluster() {
     const site = await compressingHost(DIST);
-    for (const [what, run, last] of [["five clients", "base", "C5"], ["fifty clients", "fifty", "Client 50"]]) {
+    for (const [what, run, last] of cases([["five clients", "base", "C5"], ["fifty clients", "fifty", "Client 50"]])) {
       const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
       await tab.addInitScript(timeFrames);
       const address = `${site.url}lessons/herd.html#run=${run}&event=1&view=cluster`;
       await tab.goto(address);
       await tab.getByRole("button", { name: `Pause ${last}` }).click();
       await tab.getByRole("button", { name: `Wake ${last}` }).first().click();
-      for (let second = 0; second < 30; second += 1) {
+      for (let second = 0; second < amount(30, 1); second += 1) {
         await tab.waitForTimeout(1000);
         if (await tab.locator("#lesson:not([data-playing])").count()) await tab.getByRole("button", { name: /^Play( on)?$/ }).first().click({ timeout: 500 }).catch(() => {});
       }
-      told(`the cluster with ${what}`, await tab.evaluate(() => globalThis.frameTimes));
+      told(`the cluster with ${what}`, await frameTimesOf(tab));
       await tab.goto("about:blank");
       await tab.goto(address);
       await tab.locator("#lesson").waitFor();
-      toldPresses(`among ${what}`, await tab.evaluate(pausesAndWakes, last));
+      toldPresses(`among ${what}`, await tab.evaluate(pausesAndWakes, [last, PRESSES]));
       await tab.close();
     }
     await site.close();
@@ -505,8 +527,8 @@ const parts = {
       lesson.scenario.clients["client-c"] = { ...lesson.scenario.clients["client-b"], start: "2s" };
       return JSON.stringify(lesson);
     });
-    for (const speed of ["1×", "4×"]) {
-      const { lanes, times } = await frames(`${third.url}lessons/lease-expiration.html`, speed);
+    for (const speed of cases(["1×", "4×"])) {
+      const { lanes, times } = await frames(`${third.url}lessons/lease-expiration.html`, speed, amount(undefined, 1000));
       told(`${lanes} lanes at ${speed}`, times);
     }
     third.close();
@@ -528,7 +550,7 @@ const parts = {
     const { tab } = eleven;
     await tab.locator("#lesson").focus();
     await tab.keyboard.press("End");
-    await tab.waitForTimeout(500);
+    await atRest(tab);
     const steps = await tab.locator(".event-number").innerText();
     console.log(`a long run (${steps.toLowerCase()}): open after ${eleven.shown} ms, ${await nodes(tab)} DOM nodes at its end`);
     await many(eleven, "scrubbing it", 300, SCRUB);
@@ -545,7 +567,7 @@ const parts = {
         const start = performance.now();
         button.click();
         const time = performance.now() - start;
-        await new Promise((resolve) => { setTimeout(resolve, 100); });
+        while ([...globalThis.pendingWork].some(({ what }) => what === "copy")) await new Promise(requestAnimationFrame);
         return [time, size];
       });
       console.log(`${name}: ${time.toFixed(0)} ms for ${(size / 1e6).toFixed(1)} MB`);
@@ -558,27 +580,27 @@ const parts = {
     console.log(`fifty clients on five servers: open after ${fifty.shown} ms`);
     let most = 0;
     await many(fifty, "scrubbing them", 300, SCRUB);
-    for (let i = 0; i < 60; i++) {
+    for (let i = 0; i < amount(60, 1); i++) {
       await fifty.tab.evaluate(`(async (i) => { ${SCRUB} })(${i * 5})`);
-      await fifty.tab.waitForTimeout(600);
+      await atRest(fifty.tab);
       most = Math.max(most, await nodes(fifty.tab));
     }
     console.log(`at most ${most} DOM nodes at sixty places of it, at rest`);
     await many(fifty, "stepping back", 40, STEP_BACK);
-    const crowded = await frames(`${crowd.url}lessons/herd.html#run=fifty`, "1×", 20_000);
+    const crowded = await frames(`${crowd.url}lessons/herd.html#run=fifty`, "1×", amount(20_000, 1000));
     told("playing them at 1×", crowded.times);
     crowd.close();
   },
 
   async adversary() {
     const site = await compressingHost(DIST);
-    for (const lesson of ["break-it", "redlock", "zookeeper-recipe", "postgresql", "contention"]) {
+    for (const lesson of cases(["break-it", "redlock", "zookeeper-recipe", "postgresql", "contention"])) {
       const rounds = [];
-      while (rounds.length < 3) {
+      while (rounds.length < amount(3, 1)) {
         const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
         await tab.goto(`${site.url}lessons/${lesson}.html#workbench=1`);
         await tab.getByRole("button", { name: "Attack this run" }).first().waitFor();
-        await tab.waitForTimeout(1000);
+        await atRest(tab);
         rounds.push(await tab.evaluate(attackWithPresses));
         await tab.close();
       }
@@ -591,13 +613,14 @@ const parts = {
   },
   async problems() {
     const site = await compressingHost(DIST);
-    for (const { id, examples } of problemFiles()) {
+    for (const { id, examples } of cases(problemFiles())) {
       const times = { right: [], wrong: [] };
-      for (const { kind, programs } of examples) {
+      const oneOfEachKind = Object.keys(times).map((one) => examples.find(({ kind }) => kind === one));
+      for (const { kind, programs } of amount(examples, oneOfEachKind)) {
         const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
         await tab.goto(site.url + problemPage(id, programs));
         await tab.locator("#main").waitFor();
-        await tab.waitForTimeout(500);
+        await atRest(tab);
         times[kind].push(await tab.evaluate(async () => {
           const start = performance.now();
           document.getElementById("main").click();
@@ -612,33 +635,33 @@ const parts = {
   },
   async grading() {
     const [site, all] = [await compressingHost(DIST), problemFiles()];
-    for (let first = 0; first < all.length; first += 3) {
-      const problems = all.slice(first, first + 3);
+    for (let first = 0; first < amount(all.length, 1); first += 3) {
+      const problems = cases(all.slice(first, first + 3));
       const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
       await tab.goto(`${site.url}lessons/homework.html#view=set`);
-      for (const index of problems.keys()) await tab.getByRole("checkbox").nth(first + index).check();
-      const files = classOf(30, await tab.getByLabel("Link for your students").inputValue(), problems);
+      for (const index of problems.keys()) await tab.locator(".homework-offer").getByRole("checkbox").nth(first + index).check();
+      const files = classOf(amount(30, 2), await tab.getByLabel("Link for your students").inputValue(), problems);
       await tab.getByRole("link", { name: "Grade this assignment" }).click();
       const start = Date.now();
       await tab.getByLabel("Choose files").setInputFiles(files);
       await tab.getByRole("button", { name: "Download CSV" }).waitFor({ timeout: 3_600_000 });
       const [seconds, passed] = [(Date.now() - start) / 1000, await tab.getByRole("link", { name: "passed" }).count()];
-      console.log(`30 files of ${problems.map(({ id }) => id).join(", ")}: ${seconds.toFixed(0)} s, ${passed} answers passed`);
+      console.log(`${files.length} files of ${problems.map(({ id }) => id).join(", ")}: ${seconds.toFixed(0)} s, ${passed} answers passed`);
       await tab.close();
     }
     site.close();
   },
   async sweep() {
     const [site, today] = [await host(), await compressingHost(DIST)];
-    for (let round = 0; round < 5; round += 1) {
+    for (let round = 0; round < amount(5, 1); round += 1) {
       const context = await browser.newContext({ ...wide, serviceWorkers: "block" });
       const tab = await context.newPage();
       await tab.goto(`${site.url}lessons/lease-expiration.html#workbench=1&edits=pause+client-a+before+write%231+for+12s`);
       await tab.getByRole("button", { name: "Chart many runs" }).click();
       await tab.locator(".sweep[data-measured]").waitFor();
       await tab.getByText("More options").click();
-      await tab.getByLabel("Runs per value").fill("1000");
-      await tab.waitForTimeout(500);
+      await tab.getByLabel("Runs per value").fill(amount("1000", "20"));
+      await atRest(tab);
       const { ms, presses, words } = await tab.evaluate(sweepWithPresses);
       console.log(`${words} ${Math.round(ms)} ms; ${presses.length} moves of the pin, the slowest drawn after ${Math.round(Math.max(...presses))} ms`);
       await context.close();
@@ -654,9 +677,15 @@ const parts = {
     today.close();
   },
 };
-const wanted = process.argv.slice(2);
-for (const [name, measure] of Object.entries(parts)) {
-  if (wanted.length === 0 || wanted.includes(name)) await measure();
+for (const name of wanted.length > 0 ? wanted : Object.keys(parts)) {
+  console.log(`# ${name}`);
+  try {
+    if (!(name in parts)) throw new Error(`The commands are ${Object.keys(parts).join(", ")}.`);
+    await parts[name]();
+  } catch (error) {
+    console.error(`${name} has failed:`, error);
+    process.exitCode = 1;
+  }
 }
 await browser.close();
 process.exit();
