@@ -66,8 +66,11 @@ fn counts(body: &[Line<Op>], locals: &[i64]) -> bool {
 /// The present values of an expression's operands.
 fn numbers(expr: &Expr, locals: &[i64]) -> Vec<i64> {
     match expr {
-        Expr::Const(_) | Expr::Var(_) => vec![expr.eval(locals)],
-        Expr::Binary(_, left, right) => [numbers(left, locals), numbers(right, locals)].concat(),
+        Expr::Const(_) | Expr::Var(_) | Expr::WallClock => vec![expr.eval(locals)],
+        Expr::Binary(_, left, right) | Expr::Call(_, left, right) => {
+            [numbers(left, locals), numbers(right, locals)].concat()
+        }
         Expr::Not(inner) => numbers(inner, locals),
+        Expr::Random(parts) => parts.iter().flat_map(|part| numbers(part, locals)).collect(),
     }
 }

@@ -1,8 +1,8 @@
 //! The fault table: one row for each kind of edit.
 //!
 //! The parser, the compiler, the fault menu, the schema and the random tests all read this table.
-//! [`Fault`] and [`EditForm`] are released, so they get no new variant. A new fault is a row at the
-//! end that makes a [`Fault::Outside`], and the actor that receives it has the effect.
+//! A fault that only one protocol knows makes a [`Fault::Outside`], and the actor that receives it
+//! has the effect. That keeps protocols out of the kernel.
 //! CONTRIBUTING.md has the steps. `fault_spec.rs` explains the columns and the placeholders.
 
 use super::fault_spec::{EditForm, FaultEvent, FaultSpec, MenuButton, MenuSlot};

@@ -62,7 +62,7 @@ impl Budget {
     pub fn charge<Op>(&mut self, instr: &Instr<Op>) {
         self.computed += 1;
         match instr {
-            Instr::Let(_, expr) | Instr::If(expr, _) => self.computed += expr.size(),
+            Instr::Let(_, expr) | Instr::If(expr, _) => self.computed += expr.cost(),
             Instr::Call(_) => self.charge_calls(1),
             Instr::Work(_) | Instr::Sleep(_) | Instr::Spawn(_) => self.surcharges += WAIT_COST,
             _ => {}

@@ -19,6 +19,12 @@ pub enum Expr {
     Binary(Binary, Box<Expr>, Box<Expr>),
     /// 1 when the operand is 0, otherwise 0.
     Not(Box<Expr>),
+    /// A function and its two arguments.
+    Call(Function, Box<Expr>, Box<Expr>),
+    /// The two ends of a range, and the key that selects a number in it.
+    Random(Box<[Expr; 3]>),
+    /// The process's wall clock in milliseconds. It is always the whole value of a `let`.
+    WallClock,
 }
 
 /// A binary operator.
@@ -44,56 +50,36 @@ pub(super) const CLOCK: &str = "now()";
 /// The name of the local that has a fresh value while a line with `random(a, b)` is parsed.
 pub(super) const DICE: &str = "random(…)";
 
-/// What programs compute beyond [`Binary`], which is released and cannot grow.
-///
-/// `f(a, b)` is stored as `a * (MARK * b)`. The mark is a variable whose index no local can have.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Function {
+/// What programs can compute, but invariants and assertions cannot.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "the names are the functions' own")]
+pub enum Function {
     Divide,
     Remainder,
     Power,
     Min,
     Max,
-    /// Its second operand is the sum of the range's other end and the dice.
-    Random,
     /// A number times the microseconds of its unit: the length of the `sleep` or `work` that follows.
     Length,
 }
 
-/// No index from here on is a variable.
-const FIRST_MARK: usize = usize::MAX - Function::ALL.len();
-
 /// The functions that have a name, in the spellings of the usual languages.
-const NAMED: [(&str, Function); 10] = [
+const NAMED: [(&str, Function); 6] = [
     ("min", Function::Min),
     ("Math.min", Function::Min),
     ("max", Function::Max),
     ("Math.max", Function::Max),
     ("pow", Function::Power),
     ("Math.pow", Function::Power),
-    ("random", Function::Random),
-    ("rand", Function::Random),
-    ("randint", Function::Random),
-    ("random.randint", Function::Random),
 ];
 
 impl Function {
-    const ALL: [Function; 7] = [
-        Function::Divide,
-        Function::Remainder,
-        Function::Power,
-        Function::Min,
-        Function::Max,
-        Function::Random,
-        Function::Length,
-    ];
-
     fn named(name: &str) -> Option<Function> {
         NAMED.iter().find(|own| own.0 == name).map(|own| own.1)
     }
 
     fn of(self, a: Expr, b: Expr) -> Expr {
-        binary(Binary::Mul, a, binary(Binary::Mul, Expr::Var(FIRST_MARK + self as usize), b))
+        Expr::Call(self, Box::new(a), Box::new(b))
     }
 
     fn eval(self, a: i64, b: i64) -> i64 {
@@ -105,7 +91,7 @@ impl Function {
             // Beyond 63, only the exponent's parity matters.
             Function::Power => a.saturating_pow(b.min(64 + b % 2) as u32),
             Function::Min => a.min(b),
-            Function::Max | Function::Random => a.max(b),
+            Function::Max => a.max(b),
             Function::Length => a.saturating_mul(b).max(0),
         }
     }
@@ -113,12 +99,12 @@ impl Function {
 
 /// Whether a program can call a function of this name within an expression.
 pub(super) fn is_function(name: &str) -> bool {
-    Function::named(name).is_some()
+    Function::named(name).is_some() || is_random(name)
 }
 
 /// Whether the function of this name needs the local [`DICE`].
 pub(super) fn is_random(name: &str) -> bool {
-    Function::named(name) == Some(Function::Random)
+    ["random", "rand", "randint", "random.randint"].contains(&name)
 }
 
 pub(super) fn binary(operator: Binary, a: Expr, b: Expr) -> Expr {
@@ -126,23 +112,13 @@ pub(super) fn binary(operator: Binary, a: Expr, b: Expr) -> Expr {
 }
 
 impl Expr {
-    /// As the whole value of a `let`, the process's wall clock in milliseconds.
-    pub(crate) const WALL_CLOCK: Expr = Expr::Var(usize::MAX);
-
-    fn as_function(&self) -> Option<(Function, &Expr, &Expr)> {
-        let Expr::Binary(Binary::Mul, a, rest) = self else { return None };
-        let Expr::Binary(Binary::Mul, mark, b) = &**rest else { return None };
-        let Expr::Var(mark) = **mark else { return None };
-        Some((*Function::ALL.get(mark.checked_sub(FIRST_MARK)?)?, a, b))
-    }
-
     /// As the whole value of a `let`, the length of the `sleep` or `work` that follows it.
     pub(super) fn into_length(self, unit: Micros) -> Expr {
         Function::Length.of(self, Expr::Const(unit.0.cast_signed()))
     }
 
     pub(super) fn is_length(&self) -> bool {
-        matches!(self.as_function(), Some((Function::Length, ..)))
+        matches!(self, Expr::Call(Function::Length, ..))
     }
 
     /// `self SIGN other`, for the sign of an assignment such as `+=`.
@@ -159,13 +135,14 @@ impl Expr {
     /// Calls `tell` with the index of each variable, from left to right.
     pub fn places(&self, tell: &mut dyn FnMut(usize)) {
         match self {
-            Expr::Const(_) | Expr::Var(FIRST_MARK..) => {}
+            Expr::Const(_) | Expr::WallClock => {}
             Expr::Var(place) => tell(*place),
-            Expr::Binary(_, a, b) => {
+            Expr::Binary(_, a, b) | Expr::Call(_, a, b) => {
                 a.places(tell);
                 b.places(tell);
             }
             Expr::Not(inner) => inner.places(tell),
+            Expr::Random(parts) => parts.iter().for_each(|part| part.places(tell)),
         }
     }
 
@@ -176,12 +153,14 @@ impl Expr {
         first
     }
 
-    /// The number of operands and operators.
-    pub(crate) fn size(&self) -> u64 {
+    /// What an evaluation costs a run's budget. Other numbers would change where a run is cut off.
+    pub(crate) fn cost(&self) -> u64 {
         match self {
-            Expr::Const(_) | Expr::Var(_) => 1,
-            Expr::Binary(_, a, b) => 1 + a.size() + b.size(),
-            Expr::Not(inner) => 1 + inner.size(),
+            Expr::Const(_) | Expr::Var(_) | Expr::WallClock => 1,
+            Expr::Binary(_, a, b) => 1 + a.cost() + b.cost(),
+            Expr::Not(inner) => 1 + inner.cost(),
+            Expr::Call(_, a, b) => 3 + a.cost() + b.cost(),
+            Expr::Random(parts) => parts.iter().fold(4, |sum, part| sum + part.cost()),
         }
     }
 
@@ -195,16 +174,19 @@ impl Expr {
     #[must_use]
     pub fn bound(&self, known: &dyn Fn(usize) -> Option<i64>) -> Expr {
         match self {
-            Expr::Const(_) | Expr::Var(FIRST_MARK..) => self.clone(),
+            Expr::Const(_) | Expr::WallClock => self.clone(),
             Expr::Var(place) => known(*place).map_or(Expr::Var(*place), Expr::Const),
             Expr::Not(inner) => Expr::Not(Box::new(inner.bound(known))),
-            Expr::Binary(op, a, b) => {
-                Expr::Binary(*op, Box::new(a.bound(known)), Box::new(b.bound(known)))
+            Expr::Binary(op, a, b) => binary(*op, a.bound(known), b.bound(known)),
+            Expr::Call(function, a, b) => function.of(a.bound(known), b.bound(known)),
+            Expr::Random(parts) => {
+                let [a, b, key] = &**parts;
+                Expr::Random(Box::new([a.bound(known), b.bound(known), key.bound(known)]))
             }
         }
     }
 
-    /// Evaluates the expression over `vars`. An index out of range reads as 0.
+    /// Evaluates the expression over `vars`. An index out of range and the clock read as 0.
     pub fn eval(&self, vars: &[i64]) -> i64 {
         self.value(vars, true)
     }
@@ -220,15 +202,16 @@ impl Expr {
             Expr::Const(n) => *n,
             Expr::Var(place) => vars.get(*place).copied().unwrap_or(0),
             Expr::Not(inner) => i64::from(value(inner) == 0),
-            _ if let Some((function, a, b)) = self.as_function() => match (function, b) {
-                (Function::Random, Expr::Binary(_, b, dice)) if draws => {
-                    let (a, b) = (value(a), value(b));
-                    let bits = keyed(value(dice).cast_unsigned(), Purpose::Backoff, 0, 0);
-                    a.min(b).saturating_add_unsigned(up_to(bits, a.abs_diff(b)))
+            Expr::WallClock => 0,
+            Expr::Call(function, a, b) => function.eval(value(a), value(b)),
+            Expr::Random(parts) => {
+                let (a, b) = (value(&parts[0]), value(&parts[1]));
+                if !draws {
+                    return a.max(b);
                 }
-                (Function::Random, Expr::Binary(_, b, _)) => function.eval(value(a), value(b)),
-                _ => function.eval(value(a), value(b)),
-            },
+                let bits = keyed(value(&parts[2]).cast_unsigned(), Purpose::Backoff, 0, 0);
+                a.min(b).saturating_add_unsigned(up_to(bits, a.abs_diff(b)))
+            }
             Expr::Binary(op, left, right) => {
                 let (l, r) = (value(left), value(right));
                 match op {
@@ -385,37 +368,46 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
         Ok(Expr::Const(number))
     }
 
-    /// The function whose call comes next. `min (1)` can also be a local and a further argument.
-    fn function(&self, name: &str) -> Option<Function> {
-        let is_call = self.grammar != Grammar::Plain
+    /// Whether a function's call comes next. `min (1)` can also be a local and a further argument.
+    fn is_call(&self, name: &str) -> bool {
+        self.grammar != Grammar::Plain
+            && is_function(name)
             && self.scanner.peek_second() == "("
-            && (self.place(name).is_none() || self.scanner.rest()[name.len()..].starts_with('('));
-        is_call.then(|| Function::named(name))?
+            && (self.place(name).is_none() || self.scanner.rest()[name.len()..].starts_with('('))
     }
 
-    fn call(&mut self, name: Lexeme<'_>, function: Function) -> Result<Expr, LineError> {
+    fn call(&mut self, name: Lexeme<'_>) -> Result<Expr, LineError> {
         self.scanner.accept(name.text);
         self.scanner.accept("(");
-        let dice = self.place(DICE).filter(|_| self.scanner.peek_text() != ")");
-        if function == Function::Random && dice.is_none() {
+        let result = match Function::named(name.text) {
+            Some(function) => self.arguments(function)?,
+            None => self.range(name)?,
+        };
+        self.scanner.demand(")").map(|()| result)
+    }
+
+    fn arguments(&mut self, function: Function) -> Result<Expr, LineError> {
+        let first = self.level(0)?;
+        self.scanner.demand(",")?;
+        let mut result = function.of(first, self.level(0)?);
+        while function != Function::Power && self.scanner.accept(",") {
+            result = function.of(result, self.level(0)?);
+        }
+        Ok(result)
+    }
+
+    /// Parses the arguments of `random`.
+    fn range(&mut self, name: Lexeme<'_>) -> Result<Expr, LineError> {
+        let Some(dice) = self.place(DICE).filter(|_| self.scanner.peek_text() != ")") else {
             let message = "write a range, as in `random(0, 100)`; a unique value needs a line of \
                            its own, as in `let id = random()`";
             return Err(self.scanner.wrong(name, message.into()));
-        }
-        let mut result = self.level(0)?;
-        if let (Function::Random, Some(dice)) = (function, dice) {
-            let end = if self.scanner.accept(",") { self.level(0)? } else { Expr::Const(0) };
-            // The column makes two draws of one line differ. It lies above the dice's own bits.
-            let dice = binary(Binary::Add, Expr::Var(dice), Expr::Const((name.at as i64) << 40));
-            result = function.of(result, binary(Binary::Add, end, dice));
-        } else {
-            self.scanner.demand(",")?;
-            result = function.of(result, self.level(0)?);
-            while function != Function::Power && self.scanner.accept(",") {
-                result = function.of(result, self.level(0)?);
-            }
-        }
-        self.scanner.demand(")").map(|()| result)
+        };
+        let a = self.level(0)?;
+        let b = if self.scanner.accept(",") { self.level(0)? } else { Expr::Const(0) };
+        // The column makes two draws of one line differ. It lies above the dice's own bits.
+        let key = binary(Binary::Add, Expr::Var(dice), Expr::Const((name.at as i64) << 40));
+        Ok(Expr::Random(Box::new([a, b, key])))
     }
 
     /// The local for the clock, if `now()` comes next. Without its brackets, another local comes first.
@@ -458,8 +450,8 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
         {
             return other(self.scanner).map(Expr::Var);
         }
-        if let Some(function) = self.function(token.text) {
-            return self.call(token, function);
+        if self.is_call(token.text) {
+            return self.call(token);
         }
         let truth = ["false", "true"].iter().position(|own| own.eq_ignore_ascii_case(token.text));
         if let Some(truth) = truth
@@ -500,6 +492,15 @@ mod tests {
         assert_eq!(eval("x + y * 2 - 1"), Ok(12));
         assert_eq!(eval("(x + y) * 2 == 20 and not x < y"), Ok(1));
         assert_eq!(eval("-x + 9223372036854775807 * 2"), Ok(i64::MAX - 7));
+    }
+
+    #[test]
+    fn functions_cost_what_they_did_in_earlier_releases() {
+        let names = ["x".to_string(), DICE.to_string()];
+        for (text, cost) in [("x * 2", 3), ("x / 2", 5), ("min(x, 1, 2)", 9), ("random(x)", 9)] {
+            let expr = Expr::parse_value(&mut Scanner::new(text), &names).unwrap();
+            assert_eq!(expr.cost(), cost, "{text}");
+        }
     }
 
     #[test]

@@ -1,7 +1,6 @@
 //! What a node shows of its own machinery in the cluster: sessions, rows and timers.
 //!
-//! The facts of a domain are a released, closed set. These shapes are not exported, so they may grow.
-//! Each system fills them with its own words, and the cluster draws them without knowing the system.
+//! Each system fills these shapes with its own words, and the cluster draws them without knowing the system.
 
 use super::domain::ProcId;
 use super::time::Micros;

@@ -112,7 +112,7 @@ impl<D: Domain> World<D> {
                 let key = TimerKey::Task(task as u16);
                 self.kernel.set_timer(p, ClockKind::Mono, until, key, after);
             }
-            Instr::Let(place, expr) if *expr == Expr::WALL_CLOCK => {
+            Instr::Let(place, Expr::WallClock) => {
                 proc.locals[*place] =
                     proc.clocks.get(ClockKind::Wall).read(now).0.div_euclid(1_000);
             }

@@ -40,7 +40,8 @@ pub struct Scanner<'a> {
     line: &'a str,
     tokens: Vec<Lexeme<'a>>,
     next: usize,
-    /// The offset of the last name that was not found. The released [`LineError`] has no field for its kind.
+    /// The offset of the last name that was not found. It is kept here, because a parser may
+    /// replace the [`LineError`] with its own advice.
     unknown_at: Option<usize>,
 }
 

@@ -87,7 +87,11 @@ fn values_in(judgement: &Judgement, names: &Names) -> Vec<Option<i64>> {
 pub(crate) fn holds(expr: &Expr, run: &Run) -> Result<(), String> {
     let values = values(run);
     let mut used = Vec::new();
-    collect(expr, &mut used);
+    expr.places(&mut |place| {
+        if !used.contains(&place) {
+            used.push(place);
+        }
+    });
     if let Some(index) = used.iter().find(|i| values.get(**i).copied().flatten().is_none()) {
         let key = FIGURES.get(*index).map_or("?", |f| f.key);
         return Err(format!("{key} == null, a figure that does not arise in this run"));
@@ -119,19 +123,6 @@ fn verdict_begins(words: &str, run: &Run) -> Result<(), String> {
         return Ok(());
     }
     Err(format!("the verdict is “{}”", verdict.trim_end_matches('.')))
-}
-
-fn collect(expr: &Expr, used: &mut Vec<usize>) {
-    match expr {
-        Expr::Const(_) => {}
-        Expr::Var(place) if used.contains(place) => {}
-        Expr::Var(place) => used.push(*place),
-        Expr::Not(inner) => collect(inner, used),
-        Expr::Binary(_, left, right) => {
-            collect(left, used);
-            collect(right, used);
-        }
-    }
 }
 
 fn shown(index: usize, given: Option<u64>) -> String {

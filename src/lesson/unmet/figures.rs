@@ -153,7 +153,7 @@ fn name(run: &Run, expr: &Expr) -> String {
         Expr::Binary(Binary::Add, a, b) => format!("{} plus {}", name(run, a), name(run, b)),
         Expr::Binary(Binary::Sub, a, b) => format!("{} minus {}", name(run, a), operand(run, b)),
         Expr::Binary(Binary::Mul, a, b) => format!("{} times {}", operand(run, a), operand(run, b)),
-        Expr::Binary(..) | Expr::Not(_) => "the result of a comparison".into(),
+        _ => "the result of a comparison".into(),
     }
 }
 

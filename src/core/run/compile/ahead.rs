@@ -103,7 +103,7 @@ fn with_fixed_branches(lines: &[Line<Op>], locals: &[i64], varying: &[usize]) ->
 
 /// An expression's value, unless it uses a local that can still change.
 fn fixed(expr: &Expr, locals: &[i64], varying: &[usize]) -> Option<i64> {
-    let mut varies = *expr == Expr::WALL_CLOCK;
+    let mut varies = *expr == Expr::WallClock;
     expr.places(&mut |place| varies |= varying.contains(&place));
     (!varies).then(|| expr.eval(locals))
 }

@@ -17,7 +17,7 @@ pub(super) fn constant_subject(subject: &JobSubject, tasks: &[Task<Op>]) -> Opti
 
 fn constant(expr: &Expr, known: &[Option<i64>]) -> Option<i64> {
     let bound = expr.bound(&|place| *known.get(place)?);
-    (bound.first_var().is_none() && bound != Expr::WALL_CLOCK).then(|| bound.eval(&[]))
+    (bound.first_var().is_none() && bound != Expr::WallClock).then(|| bound.eval(&[]))
 }
 
 fn constant_local(place: usize, tasks: &[Task<Op>], known: &[Option<i64>]) -> Option<i64> {

@@ -53,8 +53,8 @@ impl<Op> Parser<'_, Op> {
             Expr::Binary(Binary::And | Binary::Or, a, b) => {
                 self.is_logical(a) && self.is_logical(b)
             }
-            Expr::Binary(..) => !self.has_outcome(expr),
-            Expr::Const(_) | Expr::Var(_) => true,
+            Expr::Var(_) => true,
+            _ => !self.has_outcome(expr),
         }
     }
 

@@ -104,7 +104,7 @@ impl<Op> Parser<'_, Op> {
         let source = self.call.map_or(self.line, |call| call.1);
         let text = self.joined.as_ref().or(self.source.get(source)).cloned().unwrap_or_default();
         let has_values = matches!(instr, Instr::Let(..) | Instr::If(..) | Instr::Call(_));
-        let clock = self.clock.map(|place| Instr::Let(place, Expr::WALL_CLOCK));
+        let clock = self.clock.map(|place| Instr::Let(place, Expr::WallClock));
         for instr in [clock, self.dice.map(Instr::Random)] {
             if let Some(instr) = instr.filter(|_| has_values) {
                 self.code.push(Line { text: text.clone(), instr, source });

@@ -161,10 +161,10 @@ impl RowStatement {
     /// The work of scanning a table of this size, in instructions.
     pub fn cost(&self, rows: u64) -> u64 {
         let write = match &self.verb {
-            RowVerb::Update(set) => set.iter().map(|set| set.1.size()).sum(),
+            RowVerb::Update(set) => set.iter().map(|set| set.1.cost()).sum(),
             _ => 0,
         };
-        rows * (COPY_OF_ROW + self.filter.as_ref().map_or(0, sim::Expr::size) + write)
+        rows * (COPY_OF_ROW + self.filter.as_ref().map_or(0, sim::Expr::cost) + write)
     }
 
     /// Whether one row comes before another.

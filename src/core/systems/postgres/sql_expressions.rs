@@ -63,10 +63,11 @@ fn binary(operator: Binary, left: Expr, right: Expr) -> Expr {
 /// The same expression with its variables at other places.
 fn moved(expr: &Expr, to: &dyn Fn(usize) -> usize) -> Expr {
     match expr {
-        Expr::Const(number) => Expr::Const(*number),
         Expr::Var(place) => Expr::Var(to(*place)),
         Expr::Not(inner) => Expr::Not(Box::new(moved(inner, to))),
         Expr::Binary(operator, a, b) => binary(*operator, moved(a, to), moved(b, to)),
+        // SQL has only constants besides these.
+        _ => expr.clone(),
     }
 }
 
