@@ -1,18 +1,20 @@
 //! `lockscope serve`: shows the page on this machine, and reloads it when one of its files changes.
 
 mod changes;
+mod http;
 mod live_site;
 
 use std::net::TcpListener;
 use std::path::Path;
+use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver};
 use std::time::Duration;
 use std::{env, io, process, thread};
 
 use changes::Stamps;
 use live_site::LiveSite;
+use lockscope_site::Preview;
 use lockscope_site::files::{Files, read_folder};
-use lockscope_site::{Preview, http};
 
 use super::output::{Report, complain};
 use super::site_source::{SiteSource, add_unsaid, has_course};
@@ -63,8 +65,8 @@ fn serve(source: &SiteSource<'_>, port: Option<u16>) -> Result<String, String> {
     let is_finished =
         |folder: &&str| Path::new(folder).join(WORKER).exists() && !has_course(folder);
     let why = match source.folder.filter(is_finished) {
-        Some(site) => serve_finished(site.as_ref(), &listener)?,
-        None => serve_lessons(source, &listener)?,
+        Some(site) => serve_finished(site.as_ref(), listener)?,
+        None => serve_lessons(source, listener)?,
     };
     Ok(format!("The server stopped: {why}."))
 }
@@ -75,29 +77,31 @@ fn announce(listener: &TcpListener) -> Result<(), String> {
     Ok(())
 }
 
-fn serve_finished(site: &Path, listener: &TcpListener) -> Result<String, String> {
+fn serve_finished(site: &Path, listener: TcpListener) -> Result<String, String> {
     let mut files = Files::new();
     read_folder(site, "", &mut files)?;
     // The site's own worker would answer for whatever is served on this port next.
     // That of the base saves nothing.
     files.extend(built_in::live_base()?.file(WORKER).map(|worker| (WORKER.into(), worker.into())));
-    announce(listener)?;
-    Ok(http::serve(listener, &|path| files.get(path).cloned()).to_string())
+    announce(&listener)?;
+    let Err(error) = http::serve(listener, Arc::new(move |path| files.get(path).cloned()));
+    Ok(error.to_string())
 }
 
-fn serve_lessons(source: &SiteSource<'_>, listener: &TcpListener) -> Result<String, String> {
+fn serve_lessons(source: &SiteSource<'_>, listener: TcpListener) -> Result<String, String> {
     let mut places = built_in::changing_places();
     places.extend(source.folder.map(Into::into));
-    let site = &LiveSite::new(!places.is_empty());
+    let site = &Arc::new(LiveSite::new(!places.is_empty()));
     let first = Stamps::of(&places);
     let (to_check, checks) = mpsc::channel();
     let _ = to_check.send(rebuild(source, site, &|_| false));
-    announce(listener)?;
+    announce(&listener)?;
     if built_in::lacks_page() && env::var_os(END_WITH_INPUT).is_none() {
         complain(NO_PAGE);
     }
     thread::scope(move |scope| {
-        let server = scope.spawn(|| http::serve(listener, &|path| site.file(path)));
+        let served = Arc::clone(site);
+        let server = scope.spawn(|| http::serve(listener, Arc::new(move |path| served.file(path))));
         scope.spawn(move || check_each(&checks, site, source.folder));
         let mut seen = first.clone();
         while !server.is_finished() {
@@ -108,7 +112,7 @@ fn serve_lessons(source: &SiteSource<'_>, listener: &TcpListener) -> Result<Stri
                 seen = now;
             }
         }
-        Ok(server.join().map(|error| error.to_string()).unwrap_or_default())
+        Ok(server.join().map(|Err(error)| error.to_string()).unwrap_or_default())
     })
 }
 

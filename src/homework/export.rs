@@ -1,5 +1,6 @@
 //! Writes grades as CSV, and as Gradescope's `results.json`.
 
+use lockscope_narrate::csv_field;
 use serde::Serialize;
 
 use crate::gradebook::Gradebook;
@@ -24,18 +25,7 @@ pub fn csv(book: &Gradebook) -> String {
 }
 
 fn line(fields: Vec<String>) -> String {
-    let fields = Vec::from_iter(fields.into_iter().map(as_text));
-    // At most, each byte is doubled, and a field gets two quotes and a separator.
-    let mut out = vec![0; fields.iter().map(|field| 2 * field.len() + 3).sum()];
-    let (mut writer, mut end) = (csv_core::Writer::new(), 0);
-    for (index, field) in fields.iter().enumerate() {
-        if index > 0 {
-            end += writer.delimiter(&mut out[end..]).1;
-        }
-        end += writer.field(field.as_bytes(), &mut out[end..]).2;
-    }
-    end += writer.terminator(&mut out[end..]).1;
-    String::from_utf8_lossy(&out[..end]).into()
+    Vec::from_iter(fields.into_iter().map(|field| csv_field(&as_text(field)))).join(",") + "\n"
 }
 
 fn record(book: &Gradebook, row: &Row, note: &str) -> Vec<String> {

@@ -10,6 +10,7 @@ mod articles;
 mod cause;
 mod checks;
 mod comparison;
+mod csv;
 mod edit;
 mod exhaustive;
 pub mod facts;
@@ -57,6 +58,7 @@ pub use cause::{
     quotations, request_behind, why_unfinished,
 };
 pub use comparison::{differing, divergence};
+pub use csv::csv_field;
 pub use edit::{edit_sentence, edit_text};
 pub use exhaustive::{bounds, without_pause};
 pub use findings::{findings, lost_counter};

@@ -3,6 +3,7 @@
 use lockscope_sweep::{ONE, Results, Unit};
 
 use crate::Json;
+use crate::csv::quoted_csv_field;
 
 /// The names of a row's cells. Times are in seconds, and shares are from 0 to 1.
 const COLUMNS: [&str; 14] = [
@@ -66,7 +67,7 @@ pub fn sweep_csv(results: &Results) -> String {
         Cell::Text(text) => {
             // A spreadsheet would run such a text as a formula.
             let guard = if text.starts_with(['=', '+', '-', '@']) { "'" } else { "" };
-            format!("\"{guard}{}\"", text.replace('"', "\"\""))
+            quoted_csv_field(&format!("{guard}{text}"))
         }
     };
     let line = |row: &Vec<Cell<'_>>| row.iter().map(cell).collect::<Vec<_>>().join(",") + "\n";

@@ -1,4 +1,4 @@
-//! Makes a static site of a folder of lessons, and serves it on this machine.
+//! Makes a static site of a folder of lessons.
 //!
 //! Every site has the same [`Base`]: the compiled page, its scripts and styles, and the evidence.
 //! An [`Outline`] adds a folder of lessons. Start reading there. A [`Site`] is an outline with all
@@ -13,7 +13,6 @@ mod evidence;
 pub mod files;
 mod folder;
 mod homework;
-pub mod http;
 mod index_page;
 mod lessons;
 mod my_work;

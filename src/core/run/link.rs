@@ -10,6 +10,8 @@
 //! A hand-written link has no `v` and carries its edits as text:
 //! `?edits=at+3s+pause+client-a+for+12s;…`.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
 use super::edit_codec::{mark, shorten};
 use super::fnv::Fnv;
 use crate::sim::Micros;
@@ -314,20 +316,20 @@ fn trust(version: &str, check: &str) -> Integrity {
 
 /// Percent-encodes a text. Spaces become `+`. Letters, digits and a few signs stay readable.
 pub fn encode(text: &str) -> String {
-    let mut out = String::new();
-    for byte in text.bytes() {
-        match byte {
-            b' ' => out.push('+'),
-            b'-' | b'_' | b'.' | b'~' | b'/' | b':' | b',' => out.push(char::from(byte)),
-            _ if byte.is_ascii_alphanumeric() => out.push(char::from(byte)),
-            _ => out.push_str(&format!("%{byte:02X}")),
-        }
-    }
-    out
+    const ESCAPED: AsciiSet = NON_ALPHANUMERIC
+        .remove(b' ')
+        .remove(b'-')
+        .remove(b'_')
+        .remove(b'.')
+        .remove(b'~')
+        .remove(b'/')
+        .remove(b':')
+        .remove(b',');
+    utf8_percent_encode(text, &ESCAPED).to_string().replace(' ', "+")
 }
 
 /// The inverse of `encode`. Malformed escapes stay unchanged, so that the next parser can report
-/// them.
+/// them. `percent_decode` would read some hand-written links differently: here, `%+5` means `%05`.
 pub fn decode(text: &str) -> String {
     let bytes = text.as_bytes();
     let mut out = Vec::new();
@@ -500,5 +502,15 @@ mod tests {
             assert_eq!(decode(&encode(edit)), edit);
         }
         assert_eq!(encode("at 3s pause client-a for 12s"), "at+3s+pause+client-a+for+12s");
+        assert_eq!(encode("-_.~/:,*+ü\n"), "-_.~/:,%2A%2B%C3%BC%0A");
+    }
+
+    #[test]
+    fn a_malformed_escape_stays_unchanged() {
+        for (text, decoded) in
+            [("5%", "5%"), ("%4", "%4"), ("%zz%41", "%zzA"), ("%ü", "%ü"), ("%c3+", "\u{fffd} ")]
+        {
+            assert_eq!(decode(text), decoded);
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! Suggestions for an unknown name in an error message: "did you mean", or the valid names.
 
+use strsim::levenshtein;
+
 /// Formats names for an error message: `a`, `b` and `c`, each in backquotes.
 pub fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let names: Vec<String> = names.into_iter().map(|n| format!("`{n}`")).collect();
@@ -31,8 +33,8 @@ pub fn instead<'a>(word: &str, what: &str, names: impl IntoIterator<Item = &'a s
     }
     // A part of a name counts as well: `ttl` of `lease.ttl`.
     let far = |name: &&str| {
-        let parts = name.split(['.', '-', '_']).map(|part| 1 + distance(word, part));
-        parts.min().unwrap_or(0).min(distance(word, name))
+        let parts = name.split(['.', '-', '_']).map(|part| 1 + levenshtein(word, part));
+        parts.min().unwrap_or(0).min(levenshtein(word, name))
     };
     super::sort_by_key(&mut names, far);
     names.truncate(3);
@@ -63,7 +65,7 @@ const ELSEWHERE: [(&str, &str); 16] = [
 pub fn meant<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) -> String {
     let far = |name: &str| {
         let same = ELSEWHERE.contains(&(word, name));
-        if same { (false, 1) } else { (true, distance(word, name)) }
+        if same { (false, 1) } else { (true, levenshtein(word, name)) }
     };
     let near = names.into_iter().map(|name| (far(name), name)).min();
     match near {
@@ -74,21 +76,6 @@ pub fn meant<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) -> String
         }
         _ => String::new(),
     }
-}
-
-/// The Levenshtein distance: the insertions, deletions and substitutions that turn one word into
-/// the other.
-fn distance(one: &str, other: &str) -> usize {
-    let mut row: Vec<usize> = (0..=other.chars().count()).collect();
-    for (i, a) in one.chars().enumerate() {
-        let mut diagonal = std::mem::replace(&mut row[0], i + 1);
-        for (j, b) in other.chars().enumerate() {
-            let changed = diagonal + usize::from(a != b);
-            diagonal = row[j + 1];
-            row[j + 1] = changed.min(row[j].min(diagonal) + 1);
-        }
-    }
-    row.last().copied().unwrap_or(0)
 }
 
 #[cfg(test)]
