@@ -1,7 +1,7 @@
 //! The player of every stage: the start page, a lesson, a problem and the sandbox.
 //!
-//! A page supplies only its own stops and words. The released `State` keeps the player's data in
-//! public fields, so [`Player`] and [`UndoStack`] borrow them. Nothing else writes those fields.
+//! A page supplies only its own stops and words. Its state owns the player's data, which
+//! [`Player`] and [`UndoStack`] borrow. Nothing else writes that data.
 //!
 //! | To change | open |
 //! |---|---|

@@ -19,7 +19,7 @@ use lockscope_state::{Action, Shown, State, own_edits};
 use crate::comparison_runs::pause_before_write;
 use crate::free_caption::free_caption;
 use crate::guide::{Chance, end_of_round, first_moment, offered_chance};
-use crate::link::{self, Linked};
+use crate::link;
 use crate::mode::Mode;
 use crate::scenario::{Playground, SWITCH, Stop};
 use crate::simulated::Simulated;
@@ -84,11 +84,6 @@ impl Play {
     /// A tab at its first moment. `None` if the tab's system has not loaded, or no client reads.
     pub fn open(file: &Rc<Playground>, tab: usize, mode: Mode) -> Option<Play> {
         Play::of(Simulated { mode, ..Simulated::of_tab(file, tab)? })
-    }
-
-    /// The moment of a link, with time stopped. The state's notes name what did not fit.
-    pub fn of_link(file: &Rc<Playground>, linked: &Linked) -> Option<Play> {
-        Play::of(Simulated::of_link(file, linked)?)
     }
 
     /// Creates the play for a run that is already simulated. `None` if no client reads.

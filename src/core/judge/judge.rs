@@ -247,11 +247,6 @@ impl Judge {
         Judge { data, setup, ..Judge::default() }
     }
 
-    /// The value of each cell after the writes accepted so far.
-    pub fn cells(&self) -> &[i64] {
-        &self.data.cells
-    }
-
     /// The variables of the scenario's conditions: each cell, `done`, and each measure.
     pub fn values(&self) -> Vec<i64> {
         let mut values = self.data.cells.clone();

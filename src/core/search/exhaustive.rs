@@ -21,7 +21,7 @@ use super::reorderings::{PausedWorld, Scan};
 use super::schedules::{
     CheckResult, PauseOutcome, ScannedPlace, Schedule, SearchGoal, TriedSchedule,
 };
-use crate::run::{Compiled, Edit, Names, Scenario, ScenarioError};
+use crate::run::{Compiled, Edit, Names, ScenarioError};
 use crate::sim::{Discard, Execution, Micros, Set, sort};
 
 /// A callback that compiles the scenario with the given edits.
@@ -78,7 +78,6 @@ pub struct ExhaustiveSearch {
     /// The time limit of the runs.
     pub until: Micros,
     aim: SearchGoal,
-    scenario: Rc<Scenario>,
     kept: Vec<String>,
     /// For each resume order and check: the edits that select them, and the compiled scenario.
     worlds: Vec<(Vec<String>, Compiled)>,
@@ -139,7 +138,6 @@ impl ExhaustiveSearch {
             sampled_places: 0,
             period: None,
             left_out: given.edits.iter().filter(|e| e.is_stop()).count(),
-            scenario: given.scenario.clone(),
             names: given.names.clone(),
             seed: given.scenario.seed,
             until: given.plan.until,
@@ -154,12 +152,6 @@ impl ExhaustiveSearch {
         search.untried_places = search.places.len().saturating_sub(MOST_PLACES);
         search.places.truncate(MOST_PLACES);
         Ok(search)
-    }
-
-    /// Whether this search also covers `compiled`. The scenario and edits must match, except for
-    /// edits that stop a process or set the check or resume order.
-    pub fn counts(&self, compiled: &Compiled) -> bool {
-        compiled.scenario == self.scenario && kept(compiled) == self.kept
     }
 
     /// Whether all schedules have been enumerated.

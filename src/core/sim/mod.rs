@@ -42,8 +42,8 @@ pub use control::Pending;
 pub use disk::Disk;
 pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};
 pub(crate) use expr::COMPARISONS;
-pub use insides::{Insides, LibraryTimer, LockWait, RowNote, Session, SessionLock, Timer};
 pub use expr::{Binary, Expr, Function};
+pub use insides::{Insides, LibraryTimer, LockWait, RowNote, Session, SessionLock, Timer};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
 pub(crate) use paged_table::PagedTable;
@@ -52,7 +52,7 @@ pub(crate) use parser::{
     Given, GivenStep, Mistake, UNNAMED_TASK, is_quote, is_short_sql, one_per_line, parse_task,
     script_in, spawned_name,
 };
-pub use parser::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED, parse};
+pub use parser::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED};
 pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop, StopEffect};
 pub use process::{TaskState, Waiting};
 pub(crate) use program::length_at;

@@ -139,13 +139,6 @@ pub struct Ratio {
 impl Ratio {
     /// True speed.
     pub const ONE: Ratio = Ratio { num: 1, den: 1 };
-
-    /// Reads `4/5` or `2`; `None` for zero, negative or malformed rates.
-    pub fn parse(text: &str) -> Option<Ratio> {
-        let (num, den) = text.split_once('/').unwrap_or((text, "1"));
-        let (num, den) = (num.parse().ok()?, den.parse().ok()?);
-        (num > 0 && den > 0).then_some(Ratio { num, den })
-    }
 }
 
 impl fmt::Display for Ratio {

@@ -1,6 +1,6 @@
 //! The forms of an assertion.
 
-use lockscope_core::run::{self, Names};
+use lockscope_core::run::Names;
 use lockscope_core::sim::{Expr, Micros};
 
 use super::events::{EventFact, EventRef};
@@ -56,11 +56,6 @@ impl Assertion {
             self.0,
             AssertionForm::Holds(_) | AssertionForm::Null(..) | AssertionForm::Verdict(_)
         )
-    }
-
-    /// Whether the assertion rules out this fault.
-    pub fn forbids(&self, edit: &run::Edit) -> bool {
-        matches!(&self.0, AssertionForm::Without(without) if without.forbids(edit))
     }
 
     /// Whether the assertion demands a value of this setting, or rules out its change.

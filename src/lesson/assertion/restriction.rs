@@ -44,7 +44,7 @@ impl Without {
         self.kinds.contains(&"set") && self.nodes.is_empty()
     }
 
-    pub fn forbids(&self, edit: &Edit) -> bool {
+    fn forbids(&self, edit: &Edit) -> bool {
         let named = self.kinds.contains(&edit.fault.word);
         let spared = |id: &str| self.nodes.iter().any(|node| node == id);
         // A node is well even if its network is not, so `faults` does not cover its links.

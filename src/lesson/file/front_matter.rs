@@ -57,8 +57,7 @@ impl FrontMatterReader<'_, '_> {
         if scenario.is_some() && table.contains_key("scenarios") {
             f.get("scenarios");
         }
-        // Mark these keys as known. `story_terms.rs` reads them, since `Lesson` has no fields for
-        // them.
+        // Mark these keys as known. `story_terms.rs` reads them.
         for key in super::story_terms::KEYS {
             f.get(key);
         }

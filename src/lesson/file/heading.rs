@@ -32,7 +32,7 @@ pub struct BeatDraft {
     pub mark_byte: usize,
     pub on_byte: usize,
     pub beside_byte: usize,
-    /// The beat starts with the timing diagram shown. `PictureKind` has no variant for that.
+    /// The beat starts with the timing diagram shown. Packed lessons list such beats in their terms.
     pub shows_timing: bool,
 }
 

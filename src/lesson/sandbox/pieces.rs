@@ -7,8 +7,6 @@ use lockscope_core::sim::Micros;
 pub struct Piece {
     /// The name in links. A released name must keep its meaning.
     pub word: &'static str,
-    /// What the learner reads. A duration follows it, if the piece has one.
-    title: &'static str,
     /// The proposed duration.
     pub span: Option<Micros>,
     /// The data that the piece reads or writes.
@@ -20,8 +18,8 @@ pub struct Piece {
 pub(super) const BALANCE: &str = "balance";
 pub(super) const SENT: &str = "sent";
 
-const fn piece(word: &'static str, title: &'static str, lines: &'static [&'static str]) -> Piece {
-    Piece { word, title, span: None, cell: None, lines }
+const fn piece(word: &'static str, lines: &'static [&'static str]) -> Piece {
+    Piece { word, span: None, cell: None, lines }
 }
 
 /// What the client with this index deposits. A deposits 10, B 20 and C 40, so a balance shows whose money is there.
@@ -30,11 +28,6 @@ pub(super) fn amount(client: usize) -> i64 {
 }
 
 impl Piece {
-    /// The title in the list of the client with this index.
-    pub fn title(&self, client: usize) -> String {
-        self.title.replace("{amount}", &amount(client).to_string())
-    }
-
     const fn lasting(self, seconds: u64) -> Piece {
         Piece { span: Some(Micros::from_secs(seconds)), ..self }
     }
@@ -44,46 +37,35 @@ impl Piece {
     }
 }
 
-pub(super) const ACQUIRE: Piece = piece("acquire", "Acquire the lock", &["acquire"]);
-pub(super) const READ: Piece = piece("read", "Read the balance", &["read balance"]).on(BALANCE);
-pub(super) const WORK: Piece = piece("work", "Work for", &["work {span}"]).lasting(1);
-pub(super) const DEPOSIT: Piece = piece(
-    "deposit",
-    "Write the balance plus {amount}",
-    &["job {job}", "write balance = balance + {amount}"],
-)
-.on(BALANCE);
+pub(super) const ACQUIRE: Piece = piece("acquire", &["acquire"]);
+pub(super) const READ: Piece = piece("read", &["read balance"]).on(BALANCE);
+pub(super) const WORK: Piece = piece("work", &["work {span}"]).lasting(1);
+pub(super) const DEPOSIT: Piece =
+    piece("deposit", &["job {job}", "write balance = balance + {amount}"]).on(BALANCE);
 /// Each client has a cell of its own, and `begin` parts the check from the email. The judge then
 /// counts a second email as duplicate work, and not as corrupt data.
-pub(super) const LOOK: Piece = piece(
-    "look",
-    "Finish if the email was sent",
-    &["read sent_{other}", "if sent_{other} == 1 goto finish", "begin"],
-)
-.on(SENT);
-const EMAIL: Piece =
-    piece("email", "Send the email", &["job email", "write sent_{me} = 1"]).on(SENT);
-pub(super) const RELEASE: Piece = piece("release", "Release the lock", &["release"]);
-pub(super) const HEARTBEAT: Piece =
-    piece("heartbeat", "Keep renewing, every", &["let renewing = 1"]).lasting(3);
+pub(super) const LOOK: Piece =
+    piece("look", &["read sent_{other}", "if sent_{other} == 1 goto finish", "begin"]).on(SENT);
+const EMAIL: Piece = piece("email", &["job email", "write sent_{me} = 1"]).on(SENT);
+pub(super) const RELEASE: Piece = piece("release", &["release"]);
+pub(super) const HEARTBEAT: Piece = piece("heartbeat", &["let renewing = 1"]).lasting(3);
 
 /// All pieces.
 pub const PIECES: [&Piece; 14] = [
     &ACQUIRE,
-    &piece("try", "Try for the lock for", &["acquire within {span}", "if not ok goto quit"])
-        .lasting(5),
+    &piece("try", &["acquire within {span}", "if not ok goto quit"]).lasting(5),
     &HEARTBEAT,
-    &piece("renew", "Renew the lock once", &["renew"]),
-    &piece("check", "Stop if the lease has expired", &["check", "if lost goto quit"]),
+    &piece("renew", &["renew"]),
+    &piece("check", &["check", "if lost goto quit"]),
     &RELEASE,
     &READ,
     &DEPOSIT,
     &LOOK,
     &EMAIL,
     &WORK,
-    &piece("sleep", "Wait for", &["sleep {span}"]).lasting(1),
-    &piece("stop", "Stop if that failed", &["if not ok goto quit"]),
-    &piece("retry", "Start over if that failed", &["if not ok goto again"]),
+    &piece("sleep", &["sleep {span}"]).lasting(1),
+    &piece("stop", &["if not ok goto quit"]),
+    &piece("retry", &["if not ok goto again"]),
 ];
 
 /// A piece in a client's program.

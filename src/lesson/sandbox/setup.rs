@@ -90,11 +90,6 @@ impl Client {
         char::from(b'A' + index as u8)
     }
 
-    /// Adds a step at the end, but before a closing release.
-    pub fn add(&mut self, step: Step) {
-        self.steps.insert(self.closing_release().unwrap_or(self.steps.len()), step);
-    }
-
     fn closing_release(&self) -> Option<usize> {
         self.steps.last().filter(|step| *step.piece == RELEASE).map(|_| self.steps.len() - 1)
     }

@@ -109,9 +109,3 @@ impl Areas<'_> {
         }
     }
 }
-
-/// The HTML of the links in the start page's header.
-pub fn navigation(lessons: &[Lesson], tools: &[Tool]) -> String {
-    Areas { lessons, tools, problems: &[], has_article: false, has_challenges: false }
-        .links(START_PAGE)
-}

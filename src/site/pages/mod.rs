@@ -29,9 +29,8 @@ mod worksheet;
 
 pub(crate) use about::about_page;
 pub(crate) use areas::Areas;
-pub use areas::navigation;
 pub(crate) use article_paths::{ARTICLE, FIGURE_PAGES, LISTINGS, WALK_THROUGH};
-pub use card_picture::{card_picture, card_picture_file};
+pub use card_picture::card_picture_file;
 pub use course::{Course, Tool};
 #[cfg(feature = "conformance")]
 pub use evidence::{Recording, evidence_page, recording_page};
@@ -44,9 +43,9 @@ pub use not_found::NOT_FOUND;
 pub(crate) use not_found::not_found_page;
 pub use opening::Opening;
 pub(crate) use search_index::{SEARCH_INDEX, search_index};
+pub use start_page::start_page;
 pub(crate) use start_page::{SUMMARY_ROUTE, SUMMARY_TITLE, start_page_of};
-pub use start_page::{start_page, start_page_with};
 pub use static_page::{BUILD_TAGS, Shell};
 pub(crate) use static_page::{page, page_without_header};
-pub use teacher::{teacher, teacher_page};
+pub use teacher::teacher_page;
 pub(crate) use worksheet::{HAND_OUTS, worksheet_file, worksheet_page};

@@ -1,7 +1,7 @@
 //! The teacher's sheet: a plan for teaching a lesson in a few minutes with a projector and a board.
 
 use lockscope_core::run::{Link, Run};
-use lockscope_diagram::{Element, Picture};
+use lockscope_diagram::Element;
 use lockscope_documents::cards::{self, CARDS_SORTED, belief_note};
 use lockscope_documents::debate::{self, RunLinks};
 use lockscope_documents::prose::{Prose, address, plain, run_link, tag, text_tag};
@@ -32,8 +32,8 @@ const CAME_TRUE: &str = "(this is what the run does)";
 const DISCUSS: &str = "Talk about it";
 const MOMENTS: &str = "All moments of the story";
 
-/// Builds the sheet. `runs` is indexed by variant. The picture is unused, but released programs pass one.
-pub fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>], _picture: &Picture) -> Element {
+/// Builds the sheet. `runs` is indexed by variant.
+fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>]) -> Element {
     let sheet = TeacherSheet { lesson, runs };
     let prose = Prose { lesson, links: true };
     let asked = PrintedQuestion::of(lesson, runs);
@@ -209,7 +209,7 @@ fn link(to: &str, text: &str) -> Element {
 pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let runs = Scenes::of(lesson).runs;
     let title = teacher_title(&lesson.title);
-    page(shell, &title, &lesson.hook, teacher(lesson, &runs, &Picture::default()))
+    page(shell, &title, &lesson.hook, teacher(lesson, &runs))
 }
 
 fn teacher_kicker(minutes: u32) -> String {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_core::sim::Micros;
-use lockscope_playground::{Linked, Play, Playground};
+use lockscope_playground::{Linked, Play, Playground, Simulated};
 
 use super::guided_round::{at_first_harm, fence};
 use super::learner::{Learner, TABS, file, read};
@@ -11,7 +11,8 @@ use super::learner::{Learner, TABS, file, read};
 const FIRST_EDITION: &str = include_str!("../../../lessons/earlier/playground-1.toml");
 
 pub fn opened(file: &Rc<Playground>, link: &str) -> Learner {
-    Learner::of(Play::of_link(file, &Linked::read(link).unwrap()).unwrap())
+    let simulated = Simulated::of_link(file, &Linked::read(link).unwrap()).unwrap();
+    Learner::of(Play::of(simulated).unwrap())
 }
 
 #[test]

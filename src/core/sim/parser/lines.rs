@@ -3,7 +3,7 @@
 use super::blocks::MOST_NESTED;
 use super::computations::is_assignment;
 use super::state::{Given, Mistake, Parsed, Parser, Scope, Spawned, Word};
-use super::statements::{LONGEST_LINE, Language, Statement, is_too_long, one_per_line};
+use super::statements::{LONGEST_LINE, Language, Statement, is_too_long};
 use crate::sim::expr::{CLOCK, DICE, Expr, is_random};
 use crate::sim::program::{Instr, Line, LocalNames, local_name};
 use crate::sim::scanner::{LineError, Scanner};
@@ -12,20 +12,6 @@ use crate::sim::scanner::{LineError, Scanner};
 pub const MOST_LINES: usize = 400;
 /// How many instructions a program may become, with its conditions and given steps written out.
 pub const MOST_INSTRUCTIONS: usize = 800;
-
-/// Parses a program without `spawn`. `word` parses the instructions that are not control flow.
-///
-/// # Errors
-/// The index of the faulty line, and its error.
-pub fn parse<Op>(
-    lines: &[String],
-    names: &mut LocalNames,
-    word: &mut dyn FnMut(&mut Scanner<'_>, &mut LocalNames) -> Result<Op, LineError>,
-) -> Result<Vec<Line<Op>>, (usize, LineError)> {
-    let given = Given { cut: one_per_line, inputs: &[], steps: &[], cells: &[] };
-    let (code, _, mistakes) = parse_task(lines, given, names, word);
-    mistakes.into_iter().next().map_or(Ok(code), |first| Err((first.line, first.error)))
-}
 
 /// Parses a task and the tasks that it spawns. They can run only if there is no mistake.
 pub(crate) fn parse_task<'p, Op>(
@@ -257,19 +243,22 @@ impl<Op> Parser<'_, Op> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::sim::one_per_line;
     use crate::sim::program::Outcome;
 
     fn read(lines: &[&str]) -> Result<Vec<Line<String>>, (usize, LineError)> {
         let lines: Vec<String> = lines.iter().map(|l| l.to_string()).collect();
         let mut names = LocalNames { tasks: vec!["main".into()], ..LocalNames::default() };
-        parse(&lines, &mut names, &mut |s, _| {
+        let given = Given { cut: one_per_line, inputs: &[], steps: &[], cells: &[] };
+        let (code, _, mistakes) = parse_task(&lines, given, &mut names, &mut |s, _| {
             let token = s.take("a word")?;
             if token.text == "knock" {
                 Ok("knock".into())
             } else {
                 Err(s.wrong(token, "no".into()))
             }
-        })
+        });
+        mistakes.into_iter().next().map_or(Ok(code), |first| Err((first.line, first.error)))
     }
 
     #[test]

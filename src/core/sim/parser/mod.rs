@@ -13,7 +13,7 @@ mod steps;
 pub use blocks::MOST_NESTED;
 pub(crate) use blocks::{UNNAMED_TASK, spawned_name};
 pub(crate) use lines::parse_task;
-pub use lines::{MOST_INSTRUCTIONS, MOST_LINES, narrow_form, parse};
+pub use lines::{MOST_INSTRUCTIONS, MOST_LINES, narrow_form};
 pub(crate) use state::{Given, GivenStep, Mistake};
 pub use statements::{Cut, LONGEST_LINE, Language, Statement, statements};
 pub(crate) use statements::{is_quote, is_short_sql, one_per_line, script_in};

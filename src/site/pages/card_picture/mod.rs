@@ -38,11 +38,6 @@ pub fn card_picture_file(lesson: &Lesson) -> String {
     format!("cards/{}.svg", lesson.id)
 }
 
-/// The SVG file of a lesson for which the course chooses no picture.
-pub fn card_picture(lesson: &Lesson) -> String {
-    CardPicture::default().draw(lesson)
-}
-
 impl CardPicture {
     /// The SVG file. A run that lacks the subject, such as a queue, gets its timing diagram.
     pub(crate) fn draw(&self, lesson: &Lesson) -> String {

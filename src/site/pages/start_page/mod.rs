@@ -13,7 +13,6 @@ mod teachers;
 
 use lockscope_lesson::Lesson;
 use lockscope_playground::Play;
-use lockscope_problem::Problem;
 
 use super::areas::Areas;
 use super::course::{Course, Tool};
@@ -22,23 +21,9 @@ pub(crate) use chapters::{SUMMARY_ROUTE, SUMMARY_TITLE};
 
 /// The HTML of all views. Outdated editions are not listed.
 pub fn start_page(course: &Course, lessons: &[Lesson], tools: &[Tool]) -> String {
-    start_page_with(course, lessons, tools, &[], None)
-}
-
-/// Like [`start_page`], with problems, and with the first moment of a playground at the top.
-pub fn start_page_with(
-    course: &Course,
-    lessons: &[Lesson],
-    tools: &[Tool],
-    problems: &[Problem],
-    playground: Option<&Play>,
-) -> String {
     let has_challenges = !course.challenges_among(lessons).is_empty();
-    start_page_of(
-        course,
-        &Areas { lessons, tools, problems, has_article: false, has_challenges },
-        playground,
-    )
+    let areas = Areas { lessons, tools, problems: &[], has_article: false, has_challenges };
+    start_page_of(course, &areas, None)
 }
 
 /// The HTML of the start page's views.

@@ -106,12 +106,6 @@ impl<C: Clone> Member<C> {
         self.own.log.last()
     }
 
-    /// The last committed entry that the server has applied.
-    pub fn committed(&self) -> Stamp {
-        let last = self.own.applied.checked_sub(1).and_then(|place| self.own.log.get(place));
-        last.map_or(Stamp::default(), |entry| entry.stamp)
-    }
-
     /// The position reported to clients: the last applied entry, or the start of a new leader's
     /// term. The position never decreases during a process lifetime.
     pub fn processed(&self) -> Stamp {
