@@ -85,7 +85,6 @@ pub use quorum::{is_latency, validity_terms};
 pub use result::{Ending, Headline, former_result, result, result_at};
 pub use sentence::{fill, fill_at, overflowed, sentence, sentence_then};
 pub use short_names::{name_in_sentence, short_name};
-pub use short_verdict::CONFLICT;
 pub use short_verdict::verdict_line;
 pub use steps::Algorithm;
 pub use story_terms::{

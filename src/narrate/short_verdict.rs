@@ -1,6 +1,8 @@
 //! The verdict in at most six words.
 
-use lockscope_core::judge::{Ask, CellId, Finding, Rejection, Stall, Testimony, Unmet, Work};
+use lockscope_core::judge::{
+    Ask, CellId, EventMeaning, Finding, Rejection, Stall, Testimony, Unmet, Work,
+};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros};
 
@@ -12,9 +14,6 @@ use super::narrator::Narrator;
 use super::result::{Ending, Headline};
 use super::short_names::name_in_sentence;
 use super::values::{cell_label, cell_value, named_rule};
-
-/// The kind of the event in which a table refuses a second row with one key.
-pub const CONFLICT: &str = "conflict";
 
 const MOST_WORDS: usize = 6;
 /// From this many clients on, the load on the service says more about a calm run than its data does.
@@ -184,7 +183,7 @@ impl Narrator<'_> {
             Some(Testimony::Reject(.., Rejection::Unmet(Unmet::Fresh))) => true,
             // Without a job, the key may be a lock's row, which stops a rival and no duplicate.
             Some(Testimony::Own(reported)) => {
-                reported.spec.kind == CONFLICT && !self.run.names().jobs.is_empty()
+                reported.spec.meaning == EventMeaning::Conflict && !self.run.names().jobs.is_empty()
             }
             _ => false,
         })

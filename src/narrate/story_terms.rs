@@ -5,7 +5,7 @@ use std::any::Any;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use lockscope_core::judge::{EventSpec, OwnEvent};
+use lockscope_core::judge::{EventMeaning, OwnEvent};
 use lockscope_core::run::{Presentation, Run};
 use lockscope_core::sim::{Micros, ProcId};
 use serde::{Deserialize, Serialize, Serializer};
@@ -201,12 +201,12 @@ impl Presentation for StoryTerms {
     }
 
     fn reported_value(&self, run: &Run, event: &OwnEvent, now: Micros) -> Option<String> {
-        match event.spec.kind {
-            "append" | "consume" | EventSpec::REDELIVERY => {
+        match event.spec.meaning {
+            EventMeaning::Append | EventMeaning::Consume | EventMeaning::Redelivery => {
                 let (key, value) = self.message(run, event.value?, now);
                 Some(key.map(|key| format!("{}: {value}", one_line(key))).unwrap_or(value))
             }
-            "read-column" | "uncommitted" => {
+            EventMeaning::ReadColumn | EventMeaning::Uncommitted => {
                 let terms = self.without_table(event.text.as_deref()?)?;
                 terms.format.as_ref()?.apply(run, event.value?, now)
             }

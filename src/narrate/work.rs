@@ -1,9 +1,10 @@
 //! Sentences about pieces of work: what was done twice, missed, lost or left half done.
 
-use lockscope_core::judge::{Finding, OwnEvent, Repeat, RowId, Section, Subject, Testimony, Work};
+use lockscope_core::judge::{
+    EventMeaning, Finding, OwnEvent, Repeat, RowId, Section, Subject, Testimony, Work,
+};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::EventId;
-use lockscope_core::systems::NO_ROW_KIND;
 
 use super::format::{and, capital, count, one_line, quoted, times};
 use super::headline_clauses::in_total;
@@ -51,9 +52,10 @@ impl<'r> Narrator<'r> {
     /// Whether the client of `event` ended a wait without a row, after the change that it missed.
     pub fn waited_in_vain(&self, event: EventId, missed: EventId) -> bool {
         let table = self.own_event(missed).map(|own| &own.text);
-        let of_kind = |id, kind| self.own_event(EventId(id)).filter(|own| own.spec.kind == kind);
+        let report =
+            |id, wanted| self.own_event(EventId(id)).filter(|own| own.spec.meaning == wanted);
         (missed.0..event.0).any(|id| {
-            let answer = of_kind(id, "proceed").and(of_kind(id + 1, NO_ROW_KIND));
+            let answer = report(id, EventMeaning::Proceed).and(report(id + 1, EventMeaning::NoRow));
             answer.is_some_and(|own| own.client == self.client(event) && Some(&own.text) == table)
         })
     }

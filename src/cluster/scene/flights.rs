@@ -1,11 +1,10 @@
 //! The messages on the wires, with their labels.
 
-use lockscope_core::judge::{Testimony, Token};
+use lockscope_core::judge::{EventMeaning, Testimony, Token};
 use lockscope_core::run::EditTarget;
 use lockscope_core::sim::{MessageInfo, Micros, MsgId, What};
 use lockscope_core::systems::Body;
 use lockscope_diagram::{Role, message_words};
-use lockscope_narrate::CONFLICT;
 
 use super::model::Flight;
 use super::reading::{LINGER, Reading};
@@ -107,7 +106,9 @@ impl Reading<'_> {
             (None, Some(Testimony::Reject(..))) => {
                 cause.map_or(Role::Fenced, |id| self.role_of(id, Role::Ink))
             }
-            (None, Some(Testimony::Own(own))) if own.spec.kind == CONFLICT => Role::Fenced,
+            (None, Some(Testimony::Own(own))) if own.spec.meaning == EventMeaning::Conflict => {
+                Role::Fenced
+            }
             (None, _) => Role::Ink,
         };
         let (words, token) = message_words(self.run, id);

@@ -1,16 +1,13 @@
 //! Reads what only some systems have: queues, tables, sessions, a replica's wire and a library's timers.
 
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{EventMeaning, Testimony};
 use lockscope_core::sim::{Micros, ProcId, What};
-use lockscope_core::systems::{Fact, Mechanism, NO_ROW_KIND};
+use lockscope_core::systems::{Fact, Mechanism};
 use lockscope_narrate::account::Belief;
-use lockscope_narrate::{CONFLICT, named_rule, reported_value};
+use lockscope_narrate::{named_rule, reported_value};
 
 use super::model::{Client, Key, Partition, Replication, RuleState, Server, Table};
 use super::reading::{Reading, ShapeReaders};
-
-/// The kind of the event in which a client takes a value from a row.
-const READ_COLUMN: &str = "read-column";
 
 impl ShapeReaders {
     pub const ALL: ShapeReaders = ShapeReaders {
@@ -119,7 +116,9 @@ impl Reading<'_> {
         let record = &self.run.record;
         for event in self.own_past(client) {
             match &event.what {
-                What::Note(Testimony::Own(read)) if read.spec.kind == READ_COLUMN => {
+                What::Note(Testimony::Own(read))
+                    if read.spec.meaning == EventMeaning::ReadColumn =>
+                {
                     return Some(format!(
                         "saw {} = {}",
                         read.text.as_deref()?,
@@ -129,9 +128,9 @@ impl Reading<'_> {
                 What::Deliver(reply) => {
                     let cause = record.event(record.sending(*reply)).causes.iter().next()?;
                     let Testimony::Own(decision) = record.event(cause).note()? else { return None };
-                    return match decision.spec.kind {
-                        NO_ROW_KIND => Some("matched no row".into()),
-                        CONFLICT => Some("found the key taken".into()),
+                    return match decision.spec.meaning {
+                        EventMeaning::NoRow => Some("matched no row".into()),
+                        EventMeaning::Conflict => Some("found the key taken".into()),
                         _ => None,
                     };
                 }

@@ -16,9 +16,6 @@ use crate::waiting_cost::WaitingCost;
 /// How long the picture remembers an expiry or a refusal.
 pub(crate) const LINGER: Micros = Micros::from_millis(1200);
 
-/// The kind of the event in which a database undoes a transaction.
-pub(super) const ROLLBACK: &str = "rollback";
-
 /// What reads the shapes of `shapes.rs`.
 pub(crate) struct ShapeReaders {
     /// Adds the parts that belong to no single node: the saga and the chart of refusals.

@@ -1,14 +1,14 @@
 //! A server's box: its name, its faults, and what has just happened to it.
 
-use lockscope_core::judge::{Ask, Reason, ServerRole, Testimony, TruthEnd};
+use lockscope_core::judge::{Ask, EventMeaning, Reason, ServerRole, Testimony, TruthEnd};
 use lockscope_core::run::why::is_deleted_by_hand;
 use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{EventId, Micros, ProcId, Timer, What};
 use lockscope_core::systems::{Fact, Piece};
-use lockscope_narrate::{CONFLICT, removed};
+use lockscope_narrate::removed;
 
 use super::model::{Member, News, Server};
-use super::reading::{ROLLBACK, Reading};
+use super::reading::Reading;
 
 impl Reading<'_> {
     pub(super) fn server(&self, place: ProcId) -> Server {
@@ -145,11 +145,11 @@ impl Reading<'_> {
                 Testimony::Lapse { client, .. } if self.tiers.has_queue => {
                     format!("{}’s {} expired", self.name(*client), names.wording.untimed_grant)
                 }
-                Testimony::Own(own) if own.spec.kind == CONFLICT => {
+                Testimony::Own(own) if own.spec.meaning == EventMeaning::Conflict => {
                     "key exists: no second row".into()
                 }
                 Testimony::Own(undone)
-                    if undone.spec.kind == ROLLBACK
+                    if undone.spec.meaning == EventMeaning::Rollback
                         && !self.has_begun_since(undone.client?, id) =>
                 {
                     format!("{}’s transaction undone", who()?)

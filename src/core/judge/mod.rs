@@ -34,7 +34,7 @@ pub use ids::{CellId, Cells, Grant, LockId, RowId, Section, Targets, Token};
 pub(crate) use judge::Feed;
 pub use judge::{Hearing, Judge, Setup, judge};
 pub(crate) use own_event::RowDetail;
-pub use own_event::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent};
+pub use own_event::{EventMark, EventMeaning, EventSpec, MarkIcon, MarkTone, OwnEvent};
 pub(crate) use report::{Attempt, Report, RowChange, RowQuery, RowWrite};
 pub use report::{SealedReport, WaitFor};
 pub use row_history::{CommittedChange, committed_changes};

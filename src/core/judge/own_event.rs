@@ -17,6 +17,8 @@ pub struct EventSpec {
     /// The name in assertions, JSON and run hashes: `rollback`. It must differ from all common
     /// kinds, and must never change.
     pub kind: &'static str,
+    /// What happens in the event. Code that treats some events specially compares this, not `kind`.
+    pub meaning: EventMeaning,
     /// One sentence for `lockscope schema`.
     pub about: &'static str,
     /// The importance for a learner. The log and Mermaid omit details.
@@ -31,12 +33,68 @@ pub struct EventSpec {
     pub mark: Option<EventMark>,
 }
 
-impl EventSpec {
-    /// The kind with which a system reports that it hands out the same work again.
-    pub const REDELIVERY: &str = "redeliver";
-    /// The kind with which a server reports that a client waits for a row.
-    pub const ROW_WAIT: &str = "row-wait";
+/// The events that explanations and pictures know, whichever system reports them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EventMeaning {
+    /// A statement finds a row.
+    Select,
+    /// A statement inserts a row.
+    Insert,
+    /// A statement writes an existing row.
+    Update,
+    /// A statement deletes a row.
+    Delete,
+    /// A statement matches no row.
+    NoRow,
+    /// A table refuses a second row with one key.
+    Conflict,
+    /// A statement passes over a locked row.
+    Skip,
+    /// A client takes a value from a row.
+    ReadColumn,
+    /// A transaction writes a cell, which others do not see yet.
+    Uncommitted,
+    /// A transaction locks a row.
+    RowLock,
+    /// A statement waits for a row.
+    RowWait,
+    /// A statement's wait for a row ends.
+    Proceed,
+    /// The server cancels a statement to end a deadlock.
+    Deadlock,
+    /// A transaction or a consumer's offset is committed.
+    Commit,
+    /// A transaction is rolled back.
+    Rollback,
+    /// A write to a table is dropped with its transaction.
+    Discard,
+    /// A client has no connection for a statement.
+    NotSent,
+    /// A statement gets no reply.
+    NoAnswer,
+    /// The pool gives a client the session with the number `value`.
+    PooledSession,
+    /// A session ends with its connection.
+    Disconnect,
+    /// The server ends a session that is idle in a transaction.
+    IdleTimeout,
+    /// A client's lease or its time between polls has run out.
+    Overdue,
+    /// A queue stores a message.
+    Append,
+    /// A client takes a message from a queue.
+    Consume,
+    /// A system hands out the same work again.
+    Redelivery,
+    /// A command to all nodes ends with a count.
+    Votes,
+    /// A command names a node that does not exist.
+    NoNode,
+    /// Its sentence and its mark say all that is needed.
+    Other,
+}
 
+impl EventSpec {
     /// An event of this kind with no fields set: `OwnEvent { client, ..ROLLBACK.event() }`.
     pub const fn event(&'static self) -> OwnEvent {
         OwnEvent {

@@ -15,7 +15,7 @@
 use std::rc::Rc;
 
 use super::ids::{Grant, LockId, Section, Token};
-use super::own_event::OwnEvent;
+use super::own_event::{EventMeaning, OwnEvent};
 use super::terms::{
     Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,
     SessionState, TruthEnd, Weight, Write,
@@ -160,6 +160,14 @@ pub enum Testimony {
 
 /// Everything that other rooms ask about a statement, except its sentence and its mark.
 impl Testimony {
+    /// The meaning of a system's own event.
+    pub fn meaning(&self) -> Option<EventMeaning> {
+        match self {
+            Testimony::Own(own) => Some(own.spec.meaning),
+            _ => None,
+        }
+    }
+
     /// The event kind. Logs, assertions, JSON and run hashes contain it, so it must never change.
     pub fn kind(&self) -> &'static str {
         match self {

@@ -3,7 +3,7 @@
 
 use super::fault_table::FAULTS;
 pub use crate::judge::Weight;
-use crate::judge::{EventSpec, Grant, LockId, Testimony, Token, TruthEnd};
+use crate::judge::{EventMeaning, EventSpec, Grant, LockId, Testimony, Token, TruthEnd};
 use crate::sim::{Event, EventId, ProcId, Record, What};
 use crate::systems::Locks;
 
@@ -291,7 +291,8 @@ fn note_at(record: &Record<Locks>, id: EventId) -> Option<&Testimony> {
 /// The first event that hands out the same work again. From there on, two writes may stand for one
 /// update, so their amounts cannot be added up.
 pub fn first_redelivery(events: &[Event<Testimony>]) -> Option<EventId> {
-    let index = events.iter().position(|event| kind(event) == EventSpec::REDELIVERY)?;
+    let mut meanings = events.iter().map(|event| event.note()?.meaning());
+    let index = meanings.position(|meaning| meaning == Some(EventMeaning::Redelivery))?;
     Some(EventId(index as u32))
 }
 

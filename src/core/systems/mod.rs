@@ -70,7 +70,6 @@ pub use message::{Body, Content, Inquiry, Spell};
 pub(crate) use own_word::KeyUse;
 pub(crate) use own_word::Source;
 pub use own_word::{OwnOp, OwnWord, ParseWord, WordDoc, WorkRole};
-pub use postgres::events::NO_ROW_KIND;
 pub use registry::{NotLoaded, Registry};
 pub use resource::check::{Check, Tokens};
 pub use resource::{Condition, Gateway, RESOURCE_RULES, Resource, by_hand};

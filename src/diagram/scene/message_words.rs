@@ -1,10 +1,10 @@
 //! What a message says, in the same words on a wire of the cluster and on an arrow of the diagram.
 
-use lockscope_core::judge::{Ask, Testimony, Token};
+use lockscope_core::judge::{Ask, EventMeaning, Testimony, Token};
 use lockscope_core::run::{Run, event};
 use lockscope_core::sim::MsgId;
 use lockscope_core::systems::Label;
-use lockscope_narrate::{CONFLICT, short_name, tally};
+use lockscope_narrate::{short_name, tally};
 
 use super::inbox::{email_name, is_email};
 use super::messages::message_label;
@@ -91,7 +91,7 @@ fn cause(run: &Run, reply: MsgId) -> Option<&Testimony> {
 }
 
 fn follows_conflict(run: &Run, reply: MsgId) -> bool {
-    matches!(cause(run, reply), Some(Testimony::Own(reported)) if reported.spec.kind == CONFLICT)
+    cause(run, reply).and_then(Testimony::meaning) == Some(EventMeaning::Conflict)
 }
 
 /// What it means when Redis answers a release or a renewal with a bare 1 or 0.

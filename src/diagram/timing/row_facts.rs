@@ -1,9 +1,8 @@
 //! The hold on a row that has an owner and an expiry time, such as a reserved seat.
 
-use lockscope_core::judge::{CommittedChange, Testimony, committed_changes};
+use lockscope_core::judge::{CommittedChange, EventMeaning, Testimony, committed_changes};
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_core::systems::NO_ROW_KIND;
 use lockscope_narrate as narrate;
 use lockscope_narrate::{StoryTerms, ValueFormat};
 
@@ -165,7 +164,7 @@ impl StoryFacts {
 fn unmatched<'r>(run: &'r Run, table: &'r str, lane: Lane) -> impl Iterator<Item = Request> + 'r {
     run.record.events.iter().filter_map(move |event| {
         let Testimony::Own(own) = event.note()? else { return None };
-        let is_here = own.spec.kind == NO_ROW_KIND && own.text.as_deref() == Some(table);
+        let is_here = own.spec.meaning == EventMeaning::NoRow && own.text.as_deref() == Some(table);
         let texts = vec!["matches no row".into(), "no row".into()];
         let client = own.client.filter(|_| is_here)?;
         Some(Request { lane, client, at: event.at, has_failed: true, texts })

@@ -1,7 +1,9 @@
 //! Explains harm in runs where no client lost its lock: a client worked without the lock, or with a
 //! lock that did not exclude the others.
 
-use lockscope_core::judge::{Ask, Finding, Interval, IntervalKind, Mode, Operation, Testimony};
+use lockscope_core::judge::{
+    Ask, EventMeaning, Finding, Interval, IntervalKind, Mode, Operation, Testimony,
+};
 use lockscope_core::sim::{EventId, ProcId};
 
 use super::trace::Cause;
@@ -131,7 +133,7 @@ impl Narrator<'_> {
     fn row_taken_twice(&self, [first, second]: [&Interval; 2]) -> Option<String> {
         let lock = Some(first.lock).filter(|lock| self.run.is_unserved(*lock))?;
         let (taken, row) = self.row_changes(first.began).find(|(_, report)| {
-            report.client == Some(first.client) && report.spec.kind != "delete"
+            report.client == Some(first.client) && report.spec.meaning != EventMeaning::Delete
         })?;
         let since = self.row_changes(second.began).take_while(|(id, _)| *id > taken);
         let changes = since.filter(|(_, report)| report.text == row.text).take(2);

@@ -1,7 +1,7 @@
 //! Finds what keeps a client from going on: what it waits for, or was refused by.
 
 use lockscope_core::judge::{
-    Ask, Grant, Interval, IntervalKind, LockId, Reason, Seat, Stall, Testimony,
+    Ask, EventMeaning, Grant, Interval, IntervalKind, LockId, Reason, Seat, Stall, Testimony,
 };
 use lockscope_core::run::{NodeKind, why};
 use lockscope_core::sim::{
@@ -227,7 +227,10 @@ impl<'r> Narrator<'r> {
             .filter(|seat| !seat.holds && after.iter().all(|later| later.number != seat.number));
         let has_lapsed = |client: &ProcId| {
             let mut notes = self.events_to(id).filter_map(|event| event.note());
-            let is_expiry = |note: &Testimony| matches!(note.kind(), "lapse" | "overdue");
+            let is_expiry = |note: &Testimony| {
+                matches!(note, Testimony::Lapse { .. })
+                    || note.meaning() == Some(EventMeaning::Overdue)
+            };
             notes.any(|note| is_expiry(note) && note.client() == Some(*client))
                 && super::request_behind(self.run, id, *client).is_none()
         };

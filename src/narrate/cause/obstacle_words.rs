@@ -1,6 +1,6 @@
 //! Tells why a client does not go on: `Client B gets 0 of 5 votes. Client A's key refuses it on …`
 
-use lockscope_core::judge::{Ask, Grant, Interval, Stall, Testimony, WaitFor};
+use lockscope_core::judge::{Ask, EventMeaning, Grant, Interval, Stall, Testimony, WaitFor};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, MsgId, ProcId, ProgramLine, What};
 use lockscope_core::systems::Mechanism;
@@ -251,8 +251,8 @@ impl<'r> Narrator<'r> {
             Obstacle::RowLock(event) => did("locked that row", event),
             Obstacle::RowWrite(event) => did(&self.row_change(event)?, event),
             Obstacle::FailedStatement(event) => {
-                let result = match self.report(event)?.spec.kind {
-                    "conflict" => "finds its key taken",
+                let result = match self.report(event)?.spec.meaning {
+                    EventMeaning::Conflict => "finds its key taken",
                     _ => "matches no row",
                 };
                 format!("{} {cited} {result}.", self.whose(line.client))
@@ -301,9 +301,9 @@ impl<'r> Narrator<'r> {
     pub(super) fn row_change(&self, event: EventId) -> Option<String> {
         let change = self.report(event)?;
         let (row, table) = (change.value?, quoted(change.text.as_deref()?));
-        Some(match change.spec.kind {
-            "insert" => format!("inserted row {row} into {table}"),
-            "delete" => format!("deleted row {row} from {table}"),
+        Some(match change.spec.meaning {
+            EventMeaning::Insert => format!("inserted row {row} into {table}"),
+            EventMeaning::Delete => format!("deleted row {row} from {table}"),
             _ => format!("wrote row {row} of {table}"),
         })
     }

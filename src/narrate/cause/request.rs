@@ -1,19 +1,23 @@
 //! Finds the request behind an event at a server, and the program line behind that request.
 
-use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::judge::{Ask, EventMeaning, Testimony};
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{EventId, MessageInfo, ProcId, ProgramLine, Turn, What, statements};
-use lockscope_core::systems::{Body, NO_ROW_KIND};
+use lockscope_core::systems::Body;
 
 use super::loss::between;
 use crate::adversary::request_of;
 use crate::format::quoted;
 use crate::narrator::Narrator;
 
-/// The kinds of event that report a SQL statement's result. The first four are also the names of
-/// the corresponding requests.
-const ROW_RESULTS: [&str; 7] =
-    ["select", "insert", "update", "delete", NO_ROW_KIND, "conflict", "skip"];
+/// The names of the requests that carry a SQL statement. Each is also the kind of its usual result.
+const ROW_REQUESTS: [&str; 4] = ["select", "insert", "update", "delete"];
+
+/// The events that report a SQL statement's result.
+const ROW_RESULTS: [EventMeaning; 7] = {
+    use EventMeaning::{Conflict, Delete, Insert, NoRow, Select, Skip, Update};
+    [Select, Insert, Update, Delete, NoRow, Conflict, Skip]
+};
 
 /// `cite` truncates code that has more characters than this.
 const LONGEST_CODE: usize = 64;
@@ -39,8 +43,9 @@ pub fn request_behind(run: &Run, id: EventId, client: ProcId) -> Option<&Message
         matches!(sending.note(), Some(Testimony::Ask { ask: Ask::Acquire, .. }))
     };
     match event.note() {
-        Some(Testimony::Own(own)) if ROW_RESULTS.contains(&own.spec.kind) => {
-            let verb = if own.spec.kind == "conflict" { "insert" } else { own.spec.kind };
+        Some(Testimony::Own(own)) if ROW_RESULTS.contains(&own.spec.meaning) => {
+            let verb =
+                if own.spec.meaning == EventMeaning::Conflict { "insert" } else { own.spec.kind };
             // A closed connection gets no reply, so fall back on the last request of that name.
             let named = || requests.clone().find(|request| request.body.name == verb);
             answered_statement(run, id).filter(is_own).or_else(named).or_else(|| requests.next())
@@ -63,7 +68,7 @@ fn answered_statement(run: &Run, result: EventId) -> Option<&MessageInfo<Body>> 
         _ => None,
     });
     let client = event.note()?.client()?;
-    answered.find(|request| request.from == client && ROW_RESULTS.contains(&request.body.name))
+    answered.find(|request| request.from == client && ROW_REQUESTS.contains(&request.body.name))
 }
 
 /// The message that a server is handling in event `id`. After a pause, it may not be the last one

@@ -1,9 +1,12 @@
 //! Traces a lock that is stored in a table back to the statement that wrote its row. No server
 //! tracks the holder of such a lock, so it has to be worked out from the table's history.
 
+use lockscope_core::judge::EventMeaning::{
+    Commit, Conflict, Delete, Discard, Disconnect, Insert, NoRow, NotSent, PooledSession, Rollback,
+    RowLock, Select, Uncommitted, Update,
+};
 use lockscope_core::judge::{IntervalKind, OwnEvent, Testimony, WaitFor};
 use lockscope_core::sim::{EventId, ProcId, Set, Turn};
-use lockscope_core::systems::NO_ROW_KIND;
 
 use super::loss::between;
 use super::obstacle::{Obstacle, Waiter};
@@ -36,12 +39,12 @@ impl<'r> Narrator<'r> {
         let (narrator, mut undone) = (*self, Set::new());
         self.reports(last).filter(move |(id, report)| {
             let Some(client) = report.client else { return false };
-            match report.spec.kind {
-                "rollback" | "discard" => undone.insert(client),
-                "commit" => undone.remove(&client),
+            match report.spec.meaning {
+                Rollback | Discard => undone.insert(client),
+                Commit => undone.remove(&client),
                 _ => false,
             };
-            let is_change = matches!(report.spec.kind, "insert" | "update" | "delete");
+            let is_change = matches!(report.spec.meaning, Insert | Update | Delete);
             is_change && !(undone.contains(&client) && narrator.begin_before(client, *id).is_some())
         })
     }
@@ -50,7 +53,7 @@ impl<'r> Narrator<'r> {
     fn begin_before(&self, client: ProcId, id: EventId) -> Option<&'r Turn> {
         let ends = |report: &OwnEvent| {
             report.client == Some(client)
-                && matches!(report.spec.kind, "commit" | "rollback" | "disconnect")
+                && matches!(report.spec.meaning, Commit | Rollback | Disconnect)
         };
         let since =
             self.reports(id).find(|(_, report)| ends(report)).map_or(EventId(0), |(end, _)| end);
@@ -69,7 +72,9 @@ impl<'r> Narrator<'r> {
     pub(super) fn pooled_session(&self, client: ProcId, last: EventId) -> Option<i64> {
         let mut reports = self.reports(last);
         reports
-            .find(|(_, report)| (report.client, report.spec.kind) == (Some(client), "assign"))?
+            .find(|(_, report)| {
+                (report.client, report.spec.meaning) == (Some(client), PooledSession)
+            })?
             .1
             .value
     }
@@ -83,9 +88,9 @@ impl<'r> Narrator<'r> {
     /// waits for. `None` if it locked no row or several.
     pub(super) fn row_locking(&self, keeper: ProcId, last: EventId) -> Option<EventId> {
         let own = self.reports(last).filter(|(_, report)| report.client == Some(keeper));
-        let open = own.take_while(|(_, report)| !matches!(report.spec.kind, "commit" | "rollback"));
-        let locks = ["insert", "update", "delete", "row-lock", "lock-row", "uncommitted"];
-        let taken = Vec::from_iter(open.filter(|(_, report)| locks.contains(&report.spec.kind)));
+        let open = own.take_while(|(_, report)| !matches!(report.spec.meaning, Commit | Rollback));
+        let locks = [Insert, Update, Delete, RowLock, Uncommitted];
+        let taken = Vec::from_iter(open.filter(|(_, report)| locks.contains(&report.spec.meaning)));
         let (first, row) = taken.last()?;
         // The events do not say which row a statement waits for, so answer only if there is just
         // one.
@@ -99,20 +104,20 @@ impl<'r> Narrator<'r> {
     /// failure followed by its causes. Otherwise the list is empty.
     pub(super) fn obstacles_in_table(&self, waiter: &Waiter) -> Vec<Obstacle<'r>> {
         let &Waiter { client, last, .. } = waiter;
-        let results = ["select", "insert", "update", "delete", NO_ROW_KIND, "conflict", "not-sent"];
+        let results = [Select, Insert, Update, Delete, NoRow, Conflict, NotSent];
         let is_clients = |id: EventId, report: &OwnEvent| {
             report.client.unwrap_or(self.run.record.event(id).node) == client
         };
-        let mut own = self
-            .reports(last)
-            .filter(|(id, report)| is_clients(*id, report) && results.contains(&report.spec.kind));
-        let has_failed = |report: &OwnEvent| matches!(report.spec.kind, NO_ROW_KIND | "conflict");
+        let mut own = self.reports(last).filter(|(id, report)| {
+            is_clients(*id, report) && results.contains(&report.spec.meaning)
+        });
+        let has_failed = |report: &OwnEvent| matches!(report.spec.meaning, NoRow | Conflict);
         // An attempt can be two statements: delete an expired row, then insert. A delete that
         // matches no row is normal, so prefer the conflict.
         let attempt =
             Vec::from_iter(own.by_ref().take(2).take_while(|(_, report)| has_failed(report)));
         let Some(&(failure, report)) =
-            attempt.iter().min_by_key(|(_, report)| report.spec.kind != "conflict")
+            attempt.iter().min_by_key(|(_, report)| report.spec.meaning != Conflict)
         else {
             return Vec::new();
         };
@@ -124,8 +129,7 @@ impl<'r> Narrator<'r> {
         if let Some(writer) = self.client(write).filter(|writer| *writer != client) {
             let mut later = self.reports(last).take_while(|(id, _)| *id > write);
             let missed = later.find(|(_, next)| {
-                (next.client, next.spec.kind, &next.text)
-                    == (Some(writer), NO_ROW_KIND, &report.text)
+                (next.client, next.spec.meaning, &next.text) == (Some(writer), NoRow, &report.text)
             });
             found.extend(missed.map(|(id, _)| Obstacle::FailedStatement(id)));
             found.extend(self.inactivity(writer, write));
@@ -151,7 +155,7 @@ impl<'r> Narrator<'r> {
         let hold = self
             .open_at(IntervalKind::Truth, latest)
             .find(|truth| Some(truth.client) == change.client && self.run.is_unserved(truth.lock));
-        let taken = hold.filter(|_| change.spec.kind == "update").and_then(|hold| {
+        let taken = hold.filter(|_| change.spec.meaning == Update).and_then(|hold| {
             changes(hold.began).next().filter(|(_, report)| report.client == change.client)
         });
         Some(taken.map_or(latest, |(id, _)| id))

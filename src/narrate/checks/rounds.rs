@@ -1,7 +1,9 @@
 //! Finds harm that exists only if a critical section is one unit of work. Its author may mean
 //! several, and only a `begin` line tells the two apart.
 
-use lockscope_core::judge::{CellId, Finding, Section, Targets, Testimony, Work, Write};
+use lockscope_core::judge::{
+    CellId, EventMeaning, Finding, Section, Targets, Testimony, Work, Write,
+};
 use lockscope_core::sim::{Event, EventId, Instr, Line, Set, What};
 use lockscope_core::systems::Op;
 
@@ -34,7 +36,8 @@ impl Narrator<'_> {
             return None;
         }
         // Where the system has transactions, `begin` opens one.
-        let line = match self.run.names().events.iter().any(|event| event.kind == "rollback") {
+        let mut events = self.run.names().events.iter();
+        let line = match events.any(|event| event.meaning == EventMeaning::Rollback) {
             true => format!("“BEGIN” and “COMMIT” around each {unit}"),
             false if ending == Ending::Duplicate => "“begin” before each “job” line".into(),
             false => "“begin” as the first line of the loop".into(),

@@ -1,7 +1,7 @@
 //! Finds what leads from an attack to its result. A clue blames a line only if that line is on the
 //! chain of the verdict's cause. Without such a chain, the report only tells what happened.
 
-use lockscope_core::judge::{Ask, Finding, Testimony};
+use lockscope_core::judge::{Ask, EventMeaning, Finding, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Outcome, ProcId, ProgramLine, Set, Table};
 use lockscope_editor::{MarkKind, compares_number_with_string, mentions};
@@ -95,8 +95,9 @@ impl Scene<'_> {
                 (!tokens.insert((token, write.is_some()))).then(|| format!("{name} keeps trying with token {token}, but the storage has seen a higher one."))
             }
             Testimony::Own(own) if own.client == Some(client) => {
-                let before = last.replace((own.spec.kind, event.at));
-                failures += u32::from(own.spec.kind == "rollback" && before == Some(("conflict", event.at)));
+                let before = last.replace((own.spec.meaning, event.at));
+                let follows_conflict = before == Some((EventMeaning::Conflict, event.at));
+                failures += u32::from(own.spec.meaning == EventMeaning::Rollback && follows_conflict);
                 (failures == 2).then(|| format!("{name}’s `insert` is `rejected` in each retry, because its key exists. A rejected statement fails its whole transaction, so no `commit` after it is `ok`."))
             }
             _ => None,

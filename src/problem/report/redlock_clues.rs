@@ -1,6 +1,6 @@
 //! What has gone wrong in a program that sends its own commands to Redlock's nodes.
 
-use lockscope_core::judge::{Ask, OwnEvent, Testimony};
+use lockscope_core::judge::{Ask, EventMeaning, OwnEvent, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId, Table};
 use lockscope_editor::MarkKind;
@@ -10,9 +10,6 @@ use lockscope_narrate::{Loss, LossKind, request_behind, span};
 
 use super::scene::Scene;
 
-/// The kind of the event in which a command to all nodes ends.
-const VOTES: &str = "votes";
-
 impl<'a> Scene<'a> {
     /// The count of a client's last attempt before an event. That of a later `PEXPIRE` is no vote.
     fn last_votes(&self, client: ProcId, id: EventId) -> Option<&'a OwnEvent> {
@@ -21,7 +18,7 @@ impl<'a> Scene<'a> {
         let attempt =
             notes.take_while(|note| !matches!(note, Testimony::Ask { ask: Ask::Acquire, .. }));
         let counts = attempt.filter_map(|note| match note {
-            Testimony::Own(count) if count.spec.kind == VOTES => Some(count),
+            Testimony::Own(count) if count.spec.meaning == EventMeaning::Votes => Some(count),
             _ => None,
         });
         counts.last()

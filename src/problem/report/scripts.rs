@@ -1,6 +1,6 @@
 //! Finds a script or a Redis command that fails, and a script whose reply misleads its program.
 
-use lockscope_core::judge::{Ask, Reason, Testimony};
+use lockscope_core::judge::{Ask, EventMeaning, Reason, Testimony};
 use lockscope_core::sim::{EventId, Language, MessageInfo, Outcome, ProcId, What, statements};
 use lockscope_core::systems::Body;
 use lockscope_editor::MarkKind;
@@ -28,10 +28,11 @@ impl Scene<'_> {
 
     fn missing_node(&self) -> Option<CallError> {
         self.events().find_map(|(id, event)| match event.note()? {
-            Testimony::Own(missing) if missing.spec.kind == "no-node" => Some(CallError {
-                what: format!("A command goes to node {}, which does not exist.", missing.value?),
-                effect: lockscope_narrate::sentence(self.run, id),
-            }),
+            Testimony::Own(missing) if missing.spec.meaning == EventMeaning::NoNode => {
+                let what =
+                    format!("A command goes to node {}, which does not exist.", missing.value?);
+                Some(CallError { what, effect: lockscope_narrate::sentence(self.run, id) })
+            }
             _ => None,
         })
     }

@@ -1,9 +1,8 @@
 //! Tells what each line did to the data, in the order of time. That shows a cause for which no clue
 //! looks, such as a decision on an old row, or a retry of a change that had arrived.
 
-use lockscope_core::judge::{Ask, OwnEvent, Testimony};
+use lockscope_core::judge::{Ask, EventMeaning, OwnEvent, Testimony};
 use lockscope_core::sim::{Event, EventId, Outcome, ProcId, Set, Table, What};
-use lockscope_core::systems::NO_ROW_KIND;
 use lockscope_editor::mentions;
 use lockscope_narrate::adversary::{and, capital};
 use lockscope_narrate::{Loss, LossKind, amount, request_behind, span};
@@ -240,20 +239,24 @@ fn row_deed(own: &OwnEvent) -> Option<(Sort, String)> {
     let values = Vec::from_iter(values.map(|(name, value)| format!("{name} = {value}"))).join(", ");
     let with =
         |word| if values.is_empty() { row.clone() } else { format!("{row} {word} `{values}`") };
-    Some(match own.spec.kind {
-        "select" => (Sort::Look, format!("finds {}", with("with"))),
-        NO_ROW_KIND => (Sort::Look, format!("finds no matching row in `{table}`")),
-        "skip" => (Sort::Look, format!("skips the locked {row}")),
-        "conflict" => (Sort::Look, format!("finds its key taken in `{table}`")),
-        "row-wait" => (Sort::Look, "waits for a row that another transaction has locked".into()),
-        "no-answer" => (Sort::Silence, "gets no answer".into()),
-        "insert" => (Sort::Change, format!("inserts {}", with("with"))),
-        "update" => (Sort::Write(own.value.unwrap_or_default()), format!("sets {}", with("to"))),
-        "delete" => (Sort::Change, format!("deletes {row}")),
-        "commit" => (Sort::Close, "commits".into()),
-        "deadlock" => (Sort::Change, "is cancelled in a deadlock".into()),
-        "rollback" => (Sort::Rollback, "has its transaction rolled back".into()),
-        "idle-timeout" => {
+    Some(match own.spec.meaning {
+        EventMeaning::Select => (Sort::Look, format!("finds {}", with("with"))),
+        EventMeaning::NoRow => (Sort::Look, format!("finds no matching row in `{table}`")),
+        EventMeaning::Skip => (Sort::Look, format!("skips the locked {row}")),
+        EventMeaning::Conflict => (Sort::Look, format!("finds its key taken in `{table}`")),
+        EventMeaning::RowWait => {
+            (Sort::Look, "waits for a row that another transaction has locked".into())
+        }
+        EventMeaning::NoAnswer => (Sort::Silence, "gets no answer".into()),
+        EventMeaning::Insert => (Sort::Change, format!("inserts {}", with("with"))),
+        EventMeaning::Update => {
+            (Sort::Write(own.value.unwrap_or_default()), format!("sets {}", with("to")))
+        }
+        EventMeaning::Delete => (Sort::Change, format!("deletes {row}")),
+        EventMeaning::Commit => (Sort::Close, "commits".into()),
+        EventMeaning::Deadlock => (Sort::Change, "is cancelled in a deadlock".into()),
+        EventMeaning::Rollback => (Sort::Rollback, "has its transaction rolled back".into()),
+        EventMeaning::IdleTimeout => {
             (Sort::Fate, format!("loses its session after being idle for {}", span(own.span?)))
         }
         _ => return None,

@@ -2,8 +2,8 @@
 //! system, and `registry` registers it.
 
 use lockscope_core::judge::{
-    BeliefEnd, EventMark, EventSpec, Grant, LockId, MarkIcon, MarkTone, Mode, OwnEvent, Testimony,
-    TruthEnd, Weight,
+    BeliefEnd, EventMark, EventMeaning, EventSpec, Grant, LockId, MarkIcon, MarkTone, Mode,
+    OwnEvent, Testimony, TruthEnd, Weight,
 };
 use lockscope_core::run::perspective::Perspective;
 use lockscope_core::run::{Run, ScenarioError, compile};
@@ -35,6 +35,7 @@ const PATIENCE: Setting = Setting {
 
 const SHRUG: EventSpec = EventSpec {
     kind: "shrug",
+    meaning: EventMeaning::Other,
     about: "The server does not care who holds the lock.",
     weight: Weight::Decision,
     says: "{node} shrugs for {span} when {client} asks for {lock} in request {value}.",

@@ -1,7 +1,8 @@
 //! The queue's own events, with their sentences and marks.
 
 use crate::judge::{
-    EventMark, EventSpec, LockId, MarkIcon, MarkTone, OwnEvent, Report, Testimony, Weight,
+    EventMark, EventMeaning, EventSpec, LockId, MarkIcon, MarkTone, OwnEvent, Report, Testimony,
+    Weight,
 };
 use crate::sim::ProcId;
 
@@ -27,6 +28,7 @@ pub(super) fn in_partition(
 
 pub(super) const PRODUCE: EventSpec = EventSpec {
     kind: "produce",
+    meaning: EventMeaning::Other,
     about: "A client sends a message to a partition.",
     weight: Weight::Step,
     says: "{node} sends the message “{value}” to {lock}.",
@@ -35,6 +37,7 @@ pub(super) const PRODUCE: EventSpec = EventSpec {
 
 pub(super) const APPEND: EventSpec = EventSpec {
     kind: "append",
+    meaning: EventMeaning::Append,
     about: "The broker appends a message to a partition.",
     weight: Weight::Step,
     says: "{node} appends the message “{value}” from {client} to {lock}.",
@@ -43,6 +46,7 @@ pub(super) const APPEND: EventSpec = EventSpec {
 
 pub(super) const CONSUME: EventSpec = EventSpec {
     kind: "consume",
+    meaning: EventMeaning::Consume,
     about: "A poll returns a message.",
     weight: Weight::Step,
     says: "{node} receives the message “{value}” from {lock}.",
@@ -50,7 +54,8 @@ pub(super) const CONSUME: EventSpec = EventSpec {
 };
 
 pub(super) const REDELIVER: EventSpec = EventSpec {
-    kind: EventSpec::REDELIVERY,
+    kind: "redeliver",
+    meaning: EventMeaning::Redelivery,
     about: "The broker sends a message that it has sent before.",
     weight: Weight::Decision,
     says: "{node} redelivers the message “{value}” to {client}.",
@@ -59,6 +64,7 @@ pub(super) const REDELIVER: EventSpec = EventSpec {
 
 pub(super) const COMMIT: EventSpec = EventSpec {
     kind: "commit",
+    meaning: EventMeaning::Commit,
     about: "The broker stores a new committed offset.",
     weight: Weight::Step,
     says: "{node} accepts the commit from {client}, so the next consumer of {lock} will start at \
@@ -68,6 +74,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
 
 pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
     kind: "refuse-commit",
+    meaning: EventMeaning::Other,
     about: "The broker refuses the commit of a consumer whose assignment has ended.",
     weight: Weight::Decision,
     says: "{node} refuses the commit from {client} because the assignment with token {token} has \
@@ -77,6 +84,7 @@ pub(super) const REFUSE_COMMIT: EventSpec = EventSpec {
 
 pub(super) const REBALANCE: EventSpec = EventSpec {
     kind: "rebalance",
+    meaning: EventMeaning::Other,
     about: "The broker starts to wait for the consumers to rejoin.",
     weight: Weight::Step,
     says: "{node} starts a rebalance and waits for every consumer to rejoin the group.",
@@ -85,6 +93,7 @@ pub(super) const REBALANCE: EventSpec = EventSpec {
 
 pub(super) const OVERDUE: EventSpec = EventSpec {
     kind: "overdue",
+    meaning: EventMeaning::Overdue,
     about: "A consumer leaves the group because its program polls too late.",
     weight: Weight::Decision,
     says: "{node} leaves the consumer group because its program has not polled for {span}.",

@@ -1,7 +1,7 @@
 //! PostgreSQL's own events, with their sentences and marks.
 
 use crate::judge::Weight::{Decision, Detail, Step};
-use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, OwnEvent, Testimony};
+use crate::judge::{EventMark, EventMeaning, EventSpec, MarkIcon, MarkTone, OwnEvent, Testimony};
 use crate::sim::{Cx, ProcId};
 use crate::systems::Locks;
 
@@ -22,6 +22,7 @@ const fn row_mark(label: &'static str, long: &'static str) -> Option<EventMark> 
 
 pub(super) const STATEMENT: EventSpec = EventSpec {
     kind: "statement",
+    meaning: EventMeaning::Other,
     about: "A client sends a statement.",
     weight: Step,
     says: "{node} sends “{text}”.",
@@ -30,6 +31,7 @@ pub(super) const STATEMENT: EventSpec = EventSpec {
 
 pub(super) const PING: EventSpec = EventSpec {
     kind: "ping",
+    meaning: EventMeaning::Other,
     about: "A client tests its session.",
     weight: Step,
     says: "{node} sends “SELECT 1” to test its session.",
@@ -38,6 +40,7 @@ pub(super) const PING: EventSpec = EventSpec {
 
 pub(super) const NO_ANSWER: EventSpec = EventSpec {
     kind: "no-answer",
+    meaning: EventMeaning::NoAnswer,
     about: "A statement gets no result.",
     weight: Decision,
     says: "{node} closes its connection because its statement got no result.",
@@ -46,6 +49,7 @@ pub(super) const NO_ANSWER: EventSpec = EventSpec {
 
 pub(super) const NOT_SENT: EventSpec = EventSpec {
     kind: "not-sent",
+    meaning: EventMeaning::NotSent,
     about: "A client has no connection for a statement.",
     weight: Step,
     says: "{node} cannot send its statement because it has no connection.",
@@ -54,6 +58,7 @@ pub(super) const NOT_SENT: EventSpec = EventSpec {
 
 pub(super) const COMMIT: EventSpec = EventSpec {
     kind: "commit",
+    meaning: EventMeaning::Commit,
     about: "A transaction commits.",
     weight: Decision,
     says: "{node} commits {client}'s transaction.",
@@ -62,6 +67,7 @@ pub(super) const COMMIT: EventSpec = EventSpec {
 
 pub(super) const ROLLBACK: EventSpec = EventSpec {
     kind: "rollback",
+    meaning: EventMeaning::Rollback,
     about: "A transaction is rolled back.",
     weight: Decision,
     says: "{node} rolls back {client}'s transaction.",
@@ -70,6 +76,7 @@ pub(super) const ROLLBACK: EventSpec = EventSpec {
 
 pub(super) const ABORTED: EventSpec = EventSpec {
     kind: "aborted",
+    meaning: EventMeaning::Other,
     about: "A statement arrives in a failed transaction.",
     weight: Step,
     says: "{node} refuses {client}'s statement because the transaction has already failed.",
@@ -78,6 +85,7 @@ pub(super) const ABORTED: EventSpec = EventSpec {
 
 pub(super) const LATE_LEVEL: EventSpec = EventSpec {
     kind: "late-level",
+    meaning: EventMeaning::Other,
     about: "A second `BEGIN` names another isolation level after the transaction’s first query.",
     weight: Step,
     says: "{node} refuses to change the isolation level of {client}'s transaction, which has \
@@ -87,6 +95,7 @@ pub(super) const LATE_LEVEL: EventSpec = EventSpec {
 
 pub(super) const UNCOMMITTED: EventSpec = EventSpec {
     kind: "uncommitted",
+    meaning: EventMeaning::Uncommitted,
     about: "A transaction writes a cell.",
     weight: Step,
     says: "{node} sets “{text}” to {value} inside {client}'s transaction. Other clients cannot see \
@@ -96,6 +105,7 @@ pub(super) const UNCOMMITTED: EventSpec = EventSpec {
 
 pub(super) const LOCK_ROW: EventSpec = EventSpec {
     kind: "lock-row",
+    meaning: EventMeaning::RowLock,
     about: "A transaction locks the row of a cell.",
     weight: Step,
     says: "{node} locks the “{text}” row until {client}'s transaction ends.",
@@ -104,6 +114,7 @@ pub(super) const LOCK_ROW: EventSpec = EventSpec {
 
 pub(super) const SELECT: EventSpec = EventSpec {
     kind: "select",
+    meaning: EventMeaning::Select,
     about: "A select finds the row whose id is `value`.",
     weight: Step,
     says: "{node} returns row {value} of the {text} table to {client}.",
@@ -112,6 +123,7 @@ pub(super) const SELECT: EventSpec = EventSpec {
 
 pub(super) const ROW_LOCK: EventSpec = EventSpec {
     kind: "row-lock",
+    meaning: EventMeaning::RowLock,
     about: "A select locks the row whose id is `value`.",
     weight: Step,
     says: "{node} locks row {value} of the {text} table until {client}'s transaction ends.",
@@ -120,6 +132,7 @@ pub(super) const ROW_LOCK: EventSpec = EventSpec {
 
 pub(super) const SKIP: EventSpec = EventSpec {
     kind: "skip",
+    meaning: EventMeaning::Skip,
     about: "A select passes over the locked row whose id is `value`.",
     weight: Step,
     says: "{node} skips row {value} of the {text} table for {client}, because {other} has locked it.",
@@ -128,6 +141,7 @@ pub(super) const SKIP: EventSpec = EventSpec {
 
 pub(super) const DISCARD: EventSpec = EventSpec {
     kind: "discard",
+    meaning: EventMeaning::Discard,
     about: "A write to a table is never committed.",
     weight: Detail,
     says: "{node} discards {client}'s write to a table.",
@@ -136,6 +150,7 @@ pub(super) const DISCARD: EventSpec = EventSpec {
 
 pub(super) const PROCEED: EventSpec = EventSpec {
     kind: "proceed",
+    meaning: EventMeaning::Proceed,
     about: "A statement’s wait for a row is over.",
     weight: Step,
     says: "{node} continues {client}'s statement because the row is no longer locked.",
@@ -144,6 +159,7 @@ pub(super) const PROCEED: EventSpec = EventSpec {
 
 pub(super) const UNREPLICATED: EventSpec = EventSpec {
     kind: "unreplicated",
+    meaning: EventMeaning::Other,
     about: "The new primary lacks a commit of the old one.",
     weight: Decision,
     says: "{other} is the primary now, but it lacks the last commit.",
@@ -152,6 +168,7 @@ pub(super) const UNREPLICATED: EventSpec = EventSpec {
 
 pub(super) const READ_COLUMN: EventSpec = EventSpec {
     kind: "read-column",
+    meaning: EventMeaning::ReadColumn,
     about: "A client reads `value` from a returned row.",
     weight: Step,
     says: "{node} reads {text} = {value} from the returned row.",
@@ -160,6 +177,7 @@ pub(super) const READ_COLUMN: EventSpec = EventSpec {
 
 pub(super) const INSERT: EventSpec = EventSpec {
     kind: "insert",
+    meaning: EventMeaning::Insert,
     about: "A statement inserts the row whose id is `value`.",
     weight: Decision,
     says: "{node} inserts row {value} into the {text} table for {client}{detail}.",
@@ -168,6 +186,7 @@ pub(super) const INSERT: EventSpec = EventSpec {
 
 pub(super) const UPDATE: EventSpec = EventSpec {
     kind: "update",
+    meaning: EventMeaning::Update,
     about: "An update or upsert writes the row whose id is `value`.",
     weight: Step,
     says: "{node} writes row {value} of the {text} table for {client}{detail}.",
@@ -176,17 +195,16 @@ pub(super) const UPDATE: EventSpec = EventSpec {
 
 pub(super) const DELETE: EventSpec = EventSpec {
     kind: "delete",
+    meaning: EventMeaning::Delete,
     about: "A statement deletes the row whose id is `value`.",
     weight: Step,
     says: "{node} deletes row {value} of the {text} table for {client}.",
     mark: row_mark("deletes row {value}", "deletes row {value}\nfrom {text}"),
 };
 
-/// The kind of the event in which a statement matches no row.
-pub const NO_ROW_KIND: &str = "no-row";
-
 pub(super) const NO_ROW: EventSpec = EventSpec {
-    kind: NO_ROW_KIND,
+    kind: "no-row",
+    meaning: EventMeaning::NoRow,
     about: "A statement matches no row.",
     weight: Step,
     says: "{node} finds no row for {client} in the {text} table.",
@@ -195,6 +213,7 @@ pub(super) const NO_ROW: EventSpec = EventSpec {
 
 pub(super) const CONFLICT: EventSpec = EventSpec {
     kind: "conflict",
+    meaning: EventMeaning::Conflict,
     about: "A row’s key already exists.",
     weight: Decision,
     says: "{node} rejects {client}'s row because the {text} table already has that key.",
@@ -202,7 +221,8 @@ pub(super) const CONFLICT: EventSpec = EventSpec {
 };
 
 pub(super) const ROW_WAIT: EventSpec = EventSpec {
-    kind: EventSpec::ROW_WAIT,
+    kind: "row-wait",
+    meaning: EventMeaning::RowWait,
     about: "A statement waits for another transaction.",
     weight: Step,
     says: "{node} makes {client} wait because {other}'s transaction is using the same row.",
@@ -211,6 +231,7 @@ pub(super) const ROW_WAIT: EventSpec = EventSpec {
 
 pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
     kind: "lock-timeout",
+    meaning: EventMeaning::Other,
     about: "A statement may not wait any longer for a lock.",
     weight: Decision,
     says: "{node} cancels {client}'s statement because a lock is still taken.",
@@ -219,6 +240,7 @@ pub(super) const LOCK_TIMEOUT: EventSpec = EventSpec {
 
 pub(super) const DEADLOCK: EventSpec = EventSpec {
     kind: "deadlock",
+    meaning: EventMeaning::Deadlock,
     about: "The server cancels the victim of a deadlock.",
     weight: Decision,
     says: "{node} detects a deadlock and cancels {client}'s statement.",
@@ -227,6 +249,7 @@ pub(super) const DEADLOCK: EventSpec = EventSpec {
 
 pub(super) const SNAPSHOT: EventSpec = EventSpec {
     kind: "snapshot",
+    meaning: EventMeaning::Other,
     about: "A REPEATABLE READ transaction takes its snapshot.",
     weight: Step,
     says: "{node} takes a snapshot for {client}'s transaction, which will see no later commit.",
@@ -235,6 +258,7 @@ pub(super) const SNAPSHOT: EventSpec = EventSpec {
 
 pub(super) const SERIALIZATION_FAILURE: EventSpec = EventSpec {
     kind: "serialization-failure",
+    meaning: EventMeaning::Other,
     about: "A statement writes or locks a row that is newer than its snapshot.",
     weight: Decision,
     says: "{node} rejects {client}'s statement because the row has changed since the snapshot.",
@@ -243,6 +267,7 @@ pub(super) const SERIALIZATION_FAILURE: EventSpec = EventSpec {
 
 pub(super) const STACK: EventSpec = EventSpec {
     kind: "stack",
+    meaning: EventMeaning::Other,
     about: "A session locks or unlocks, and then holds the lock `value` times.",
     weight: Step,
     says: "{node} sets {client}'s hold count for {lock} to {value}.",
@@ -251,6 +276,7 @@ pub(super) const STACK: EventSpec = EventSpec {
 
 pub(super) const SAME_KEY: EventSpec = EventSpec {
     kind: "same-key",
+    meaning: EventMeaning::Other,
     about: "Two locks collide on one key.",
     weight: Step,
     says: "{node} cannot grant {client} {lock} because {other} holds another lock with the same \
@@ -260,6 +286,7 @@ pub(super) const SAME_KEY: EventSpec = EventSpec {
 
 pub(super) const ASSIGN: EventSpec = EventSpec {
     kind: "assign",
+    meaning: EventMeaning::PooledSession,
     about: "The pool gives a client the session numbered `value`.",
     weight: Step,
     says: "The connection pool gives {client} session {value}.",
@@ -268,6 +295,7 @@ pub(super) const ASSIGN: EventSpec = EventSpec {
 
 pub(super) const POOL_WAIT: EventSpec = EventSpec {
     kind: "pool-wait",
+    meaning: EventMeaning::Other,
     about: "A client waits for the pool.",
     weight: Step,
     says: "{client} waits because all sessions of the connection pool are in use.",
@@ -276,6 +304,7 @@ pub(super) const POOL_WAIT: EventSpec = EventSpec {
 
 pub(super) const POOL_CLOSE: EventSpec = EventSpec {
     kind: "pool-close",
+    meaning: EventMeaning::Other,
     about: "The pool closes an unused session.",
     weight: Decision,
     says: "The connection pool closes session {value} because it was unused for {span}.",
@@ -284,6 +313,7 @@ pub(super) const POOL_CLOSE: EventSpec = EventSpec {
 
 pub(super) const DISCONNECT: EventSpec = EventSpec {
     kind: "disconnect",
+    meaning: EventMeaning::Disconnect,
     about: "A session ends with its connection.",
     weight: Step,
     says: "{node} ends {client}'s session because the connection is closed.",
@@ -292,6 +322,7 @@ pub(super) const DISCONNECT: EventSpec = EventSpec {
 
 pub(super) const KEEPALIVE: EventSpec = EventSpec {
     kind: "keepalive",
+    meaning: EventMeaning::Other,
     about: "TCP keepalive finds a connection dead.",
     weight: Decision,
     says: "{node} closes {client}'s connection because the client's machine has not answered for \
@@ -301,6 +332,7 @@ pub(super) const KEEPALIVE: EventSpec = EventSpec {
 
 pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
     kind: "idle-timeout",
+    meaning: EventMeaning::IdleTimeout,
     about: "The server ends an idle session.",
     weight: Decision,
     says: "{node} ends {client}'s session because it was idle for {span}.",
@@ -309,6 +341,7 @@ pub(super) const IDLE_TIMEOUT: EventSpec = EventSpec {
 
 pub(super) const TERMINATE: EventSpec = EventSpec {
     kind: "terminate",
+    meaning: EventMeaning::Other,
     about: "An administrator ends a session.",
     weight: Decision,
     says: "{node} ends {client}'s session at an administrator's request.",
@@ -317,6 +350,7 @@ pub(super) const TERMINATE: EventSpec = EventSpec {
 
 pub(super) const NO_SESSION: EventSpec = EventSpec {
     kind: "no-session",
+    meaning: EventMeaning::Other,
     about: "A request arrives without a session.",
     weight: Step,
     says: "{node} refuses {client}'s request because the connection has no session.",
@@ -325,6 +359,7 @@ pub(super) const NO_SESSION: EventSpec = EventSpec {
 
 pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
     kind: "not-primary",
+    meaning: EventMeaning::Other,
     about: "A server that is not the primary refuses a client.",
     weight: Step,
     says: "{node} refuses {client}'s request because it is not the primary.",
@@ -333,6 +368,7 @@ pub(super) const NOT_PRIMARY: EventSpec = EventSpec {
 
 pub(super) const STEP_DOWN: EventSpec = EventSpec {
     kind: "step-down",
+    meaning: EventMeaning::Other,
     about: "The old primary learns of a failover.",
     weight: Decision,
     says: "{node} learns of the failover and ends all its sessions.",

@@ -1,12 +1,13 @@
 //! The clients' own events, with their sentences and marks.
 
-use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, Weight};
+use crate::judge::{EventMark, EventMeaning, EventSpec, MarkIcon, MarkTone, Weight};
 
 pub(super) const ELECTOR_EVENTS: &[EventSpec] = &[OBSERVE, TAKE_OVER, SUCCESSOR, RELEASE_FIRST];
 pub(super) const LOCK_CLIENT_EVENTS: &[EventSpec] = &[OBSERVE, TAKE_OVER, HEARTBEATS_END];
 
 pub(super) const OBSERVE: EventSpec = EventSpec {
     kind: "observe",
+    meaning: EventMeaning::Other,
     about: "A waiter sees a new version of the record.",
     weight: Weight::Step,
     says: "{node} sees a new version of the record, so it starts counting {span} on its own clock.",
@@ -15,6 +16,7 @@ pub(super) const OBSERVE: EventSpec = EventSpec {
 
 pub(super) const TAKE_OVER: EventSpec = EventSpec {
     kind: "take-over",
+    meaning: EventMeaning::Other,
     about: "A waiter concludes that the holder's lease has expired.",
     weight: Weight::Decision,
     says: "{node} has seen no change of the record for {span}, so it tries to take over {lock}.",
@@ -23,6 +25,7 @@ pub(super) const TAKE_OVER: EventSpec = EventSpec {
 
 pub(super) const SUCCESSOR: EventSpec = EventSpec {
     kind: "successor",
+    meaning: EventMeaning::Other,
     about: "A leader reads that another client holds the Lease.",
     weight: Weight::Decision,
     says: "{node} reads that another client leads, but stops only at its renew deadline.",
@@ -31,6 +34,7 @@ pub(super) const SUCCESSOR: EventSpec = EventSpec {
 
 pub(super) const RELEASE_FIRST: EventSpec = EventSpec {
     kind: "release-first",
+    meaning: EventMeaning::Other,
     about: "After a failed renewal, the library tries a release before it stops the leader's work.",
     weight: Weight::Decision,
     says: "{node} has failed to renew {lock}. Its library tries a release first, so the program \
@@ -40,6 +44,7 @@ pub(super) const RELEASE_FIRST: EventSpec = EventSpec {
 
 pub(super) const HEARTBEATS_END: EventSpec = EventSpec {
     kind: "heartbeats-end",
+    meaning: EventMeaning::Other,
     about: "The library gives up a lock without telling the program.",
     weight: Weight::Decision,
     says: "{node} sends no more heartbeats for {lock}. Its library does not tell the program.",

@@ -1,9 +1,10 @@
 //! Redis's own events, with their sentences and marks.
 
-use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, Weight};
+use crate::judge::{EventMark, EventMeaning, EventSpec, MarkIcon, MarkTone, Weight};
 
 pub(super) const HOLD_COUNT: EventSpec = EventSpec {
     kind: "hold-count",
+    meaning: EventMeaning::Other,
     about: "The holder of a re-entrant lock locks or unlocks, and then holds it `value` times.",
     weight: Weight::Step,
     says: "{node} sets {client}'s hold count for {lock} to {value}.",
@@ -12,6 +13,7 @@ pub(super) const HOLD_COUNT: EventSpec = EventSpec {
 
 pub(super) const SUBSCRIBE: EventSpec = EventSpec {
     kind: "subscribe",
+    meaning: EventMeaning::Other,
     about: "A waiting client subscribes to a lock’s channel.",
     weight: Weight::Step,
     says: "{node} subscribes to the channel that announces the release of {lock}.",
@@ -20,6 +22,7 @@ pub(super) const SUBSCRIBE: EventSpec = EventSpec {
 
 pub(super) const VOTES: EventSpec = EventSpec {
     kind: "votes",
+    meaning: EventMeaning::Votes,
     about: "A program’s command to all nodes has ended after `span`, with `value` times yes.",
     weight: Weight::Decision,
     says: "{node} has a yes from {value} of the nodes, after {span}.",
@@ -28,6 +31,7 @@ pub(super) const VOTES: EventSpec = EventSpec {
 
 pub(super) const NO_NODE: EventSpec = EventSpec {
     kind: "no-node",
+    meaning: EventMeaning::NoNode,
     about: "A program’s command names the node `value`, which does not exist.",
     weight: Weight::Decision,
     says: "{node} sends nothing, because there is no node {value}. The nodes are {text}.",

@@ -1,9 +1,10 @@
 //! The events of a program that makes ZooKeeper's calls itself.
 
-use crate::judge::{EventMark, EventSpec, MarkIcon, MarkTone, Weight};
+use crate::judge::{EventMark, EventMeaning, EventSpec, MarkIcon, MarkTone, Weight};
 
 pub(super) const LOOK: EventSpec = EventSpec {
     kind: "look",
+    meaning: EventMeaning::Other,
     about: "A program’s `exists` without a watch asks for the znode with the number `value`.",
     weight: Weight::Step,
     says: "{node} asks whether znode {value} exists.",
@@ -12,6 +13,7 @@ pub(super) const LOOK: EventSpec = EventSpec {
 
 pub(super) const NO_ZNODE: EventSpec = EventSpec {
     kind: "no-znode",
+    meaning: EventMeaning::Other,
     about: "A program’s `exists` has found no znode.",
     weight: Weight::Step,
     says: "{node} learns that {text} does not exist (NoNode).",
@@ -28,6 +30,7 @@ pub(super) const NO_ZNODE_OF_GUESSED_NAME: EventSpec = EventSpec {
 
 pub(super) const NEW_SESSION: EventSpec = EventSpec {
     kind: "new-session",
+    meaning: EventMeaning::Other,
     about: "After its session has expired, a program’s calls go on in a new one.",
     weight: Weight::Decision,
     says: "{node} begins a new session. Java's client would fail each further call with SessionExpired.",
@@ -41,6 +44,7 @@ pub(super) const NEW_SESSION: EventSpec = EventSpec {
 
 pub(super) const PARENT_STAYS: EventSpec = EventSpec {
     kind: "parent-stays",
+    meaning: EventMeaning::Other,
     about: "A program’s `delete` leaves the lock’s parent, although `lock.parent` is `delete`.",
     weight: Weight::Step,
     says: "{node} leaves the parent znode, because lock.parent applies only to “release”.",

@@ -1,7 +1,7 @@
 //! The notes on nodes and locks: what happens to them, and what a client concludes.
 
 use lockscope_core::judge::{
-    Ask, Ballot, EventSpec, Finding, Grant, OwnEvent, Rejection, ServerRole, SessionState,
+    Ask, Ballot, EventMeaning, Finding, Grant, OwnEvent, Rejection, ServerRole, SessionState,
     Testimony, TruthEnd, Unmet,
 };
 use lockscope_core::run::event;
@@ -80,8 +80,8 @@ impl Plot<'_> {
     }
 
     fn word_own(&self, note: &mut Note, own: &OwnEvent) {
-        if let (EventSpec::ROW_WAIT, Some(waiter), Some(holder)) =
-            (own.spec.kind, own.client, own.other)
+        if let (EventMeaning::RowWait, Some(waiter), Some(holder)) =
+            (own.spec.meaning, own.client, own.other)
         {
             note.words =
                 format!("{} waits for {}’s row lock", self.name(waiter), self.name(holder));

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use lockscope_core::judge::{EventSpec, Testimony};
+use lockscope_core::judge::{EventMeaning, Testimony};
 use lockscope_core::run::event;
 use lockscope_core::sim::{Discard, EventId, Micros, ProcId, RowNote};
 use lockscope_core::systems::Fact;
@@ -69,7 +69,7 @@ impl Plot<'_> {
             return None;
         }
         let (id, wait) = (0..).map(EventId).zip(&run.record.events).find(|(_, event)| {
-            matches!(event.note(), Some(Testimony::Own(reported)) if reported.spec.kind == EventSpec::ROW_WAIT)
+            event.note().and_then(Testimony::meaning) == Some(EventMeaning::RowWait)
         })?;
         let rows = run.world_at(id).insides(wait.node).rows;
         Some((wait.node, rows.into_iter().find(|row| !row.waiting.is_empty())?))

@@ -1,10 +1,10 @@
 //! Finds the reads of table rows that return nothing new, so that a client's polls can be folded.
 
-use lockscope_core::judge::{OwnEvent, Testimony};
+use lockscope_core::judge::{EventMeaning, OwnEvent, Testimony};
 use lockscope_core::sim::{Event, EventId, ProcId, Set};
 
 /// The kinds of event in which a client only reads a row.
-const READS: [&str; 2] = ["select", "read-column"];
+const READS: [EventMeaning; 2] = [EventMeaning::Select, EventMeaning::ReadColumn];
 
 pub(super) struct RowReports {
     /// The reads that return the same as their client's last read of that kind.
@@ -19,12 +19,13 @@ impl RowReports {
         let mut latest = Vec::<(ProcId, &OwnEvent)>::new();
         for (id, event) in (0..).map(EventId).zip(events) {
             let Some(Testimony::Own(read)) = event.note() else { continue };
-            if !READS.contains(&read.spec.kind) {
+            if !READS.contains(&read.spec.meaning) {
                 continue;
             }
             let client = read.client.unwrap_or(event.node);
             let mut earlier = latest.iter_mut();
-            match earlier.find(|(other, last)| *other == client && last.spec.kind == read.spec.kind)
+            match earlier
+                .find(|(other, last)| *other == client && last.spec.meaning == read.spec.meaning)
             {
                 Some((_, last)) if says_the_same(last, read) => _ = reports.repeated.insert(id),
                 Some((_, last)) => *last = read,
