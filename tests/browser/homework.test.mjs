@@ -11,7 +11,7 @@ import { binary } from "./cli.mjs";
 import { button, classOf, download, handedIn, link, upload } from "./homework.mjs";
 import { below, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
-import { address } from "./rest.mjs";
+import { address, ignorePending } from "./rest.mjs";
 import { openToday } from "./story.mjs";
 
 const [TURNS] = problemFiles();
@@ -141,8 +141,11 @@ test("a class with odd files gets the terminal's table, and each failure opens i
   ];
   const tab = await openToday(open, "index.html#/teachers");
   await link(tab, /^Grade homework/).click();
+  // The progress shows only while the work is pending.
+  ignorePending(tab, "homework", "grading", "worker");
   await tab.getByLabel("Choose files").setInputFiles(files);
   await tab.getByText(/of 6 answers graded/).waitFor();
+  ignorePending(tab);
   await graded(tab, "Graded 5 students from 9 files. 3 files could not be graded. 4 things to check first.");
   const table = await tab.locator("tbody").innerText();
   for (const words of ["=<img src=x>", "identical: group 1", "Handed in 2 times", "is empty", "too large", "newer version", "1/2"]) {

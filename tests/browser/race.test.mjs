@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button } from "./lesson_page.mjs";
 import { focusIs, page, running } from "./lib.mjs";
+import { ignorePending } from "./rest.mjs";
 import { TODAY } from "./story.mjs";
 
 const { url } = TODAY;
@@ -15,7 +16,8 @@ async function finish(tab) {
 }
 
 test("a newcomer races the designs, changes the faults and opens a run", page(async ({ open }) => {
-  const tab = await open("#/lessons", { url, ...PHONE, colorScheme: "dark" });
+  // The page must take presses while it searches its random runs.
+  const tab = await open("#/lessons", { url, ...PHONE, colorScheme: "dark", ignoring: ["race"] });
   const fenced = tab.getByRole("row", { name: /^Lease \+ fencing/ });
   await tab.getByRole("link", { name: /Seven designs compared/ }).click();
   await tab.locator("#race").waitFor();
@@ -46,6 +48,7 @@ test("a newcomer races the designs, changes the faults and opens a run", page(as
   assert.ok(await tab.evaluate(() => document.documentElement.scrollWidth <= document.documentElement.clientWidth));
   // axe-core cannot judge the contrast of columns that are scrolled out of sight.
   await tab.setViewportSize({ width: 1280, height: 800 });
+  ignorePending(tab);
   await accessible(tab);
 
   await tab.waitForURL(/nonsense/);
