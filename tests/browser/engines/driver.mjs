@@ -35,7 +35,7 @@ import { refusingProxy } from "./proxy.mjs";
  * A `selector` is CSS and finds visible elements only. With `text`, the element must also contain that text.
  * @property {(url: string) => Promise<void>} goto Loads a new document, even if only the fragment differs.
  * @property {() => Promise<unknown>} reload Waits for the address first.
- * @property {() => Promise<void>} atRest Waits until nothing is pending, not even a timer with a delay.
+ * @property {() => Promise<void>} atRest Also waits for the short timers.
  * @property {() => Promise<unknown>} back Starts to go back. Wait for the earlier page afterwards.
  * @property {(inPage: Function, ...args: any[]) => Promise<any>} evaluate Arguments and result must be JSON.
  * @property {(inPage: Function, ...args: any[]) => Promise<any>} until Evaluates until the result is truthy, and returns it.
@@ -89,6 +89,9 @@ function frameCorner(frame) {
 
 // ---- The driver ----------------------------------------------------------------------------------------------------
 
+/** No wait includes the race's search or the workers, which take very long in WebKit. A test that needs their result waits with `see`. */
+const BACKGROUND = ["race", "worker"];
+
 /** The source of a call. The page's content security policy forbids `eval`, so the engine gets the whole expression. */
 const callOf = (inPage, args) => `(${inPage})(...${JSON.stringify(args)})`;
 
@@ -115,7 +118,7 @@ export async function startDriver(engine) {
   );
   // Events such as `hashchange` come in a later task, and may start more work. So it takes two calm looks.
   const rest = (timers) => eventually(async () => {
-    for (let look = 0; look < 2; look += 1) assertNone(await driver.evaluate(listPending, { timers }));
+    for (let look = 0; look < 2; look += 1) assertNone(await driver.evaluate(listPending, { timers, ignored: BACKGROUND }));
   });
 
   /** @type {Driver} */
