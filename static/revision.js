@@ -22,7 +22,7 @@ const WORDS = {
 const FIRST_IDEAS = 3;
 
 /**
- * The guesses in one lesson's saved work. `src/state/saved_document.rs` has its format.
+ * The guesses in one lesson's saved work. `src/state/saved_work/document.rs` has its format.
  * @param {string} work
  * @returns {(Guess & { changed: number })[]}
  */

@@ -7,7 +7,7 @@ use lockscope_core::run::link::{decode, encode};
 use lockscope_lesson::Level;
 
 /// The id of the page that sets, shows and grades assignments.
-pub const PAGE: &str = lockscope_state::tasks::HOMEWORK_PAGE;
+pub const PAGE: &str = lockscope_state::story::tasks::HOMEWORK_PAGE;
 /// The characters of a title, or of a student's name.
 pub const LONGEST_NAME: usize = 100;
 

@@ -3,27 +3,31 @@
 /// The maximum depth of the undo stack.
 pub const MOST_UNDO: usize = 50;
 
-/// The only writer of a stage's two stacks. Each has its newest entry last.
-#[derive(Debug)]
-pub struct UndoStack<'u, T> {
-    past: &'u mut Vec<T>,
-    future: &'u mut Vec<T>,
+/// What *Undo* and *Redo* bring back. Each stack has its newest entry last.
+#[derive(Clone, Debug)]
+pub struct UndoStack<T> {
+    past: Vec<T>,
+    future: Vec<T>,
 }
 
-impl<'u, T> UndoStack<'u, T> {
-    /// Borrows a stage's stacks.
-    pub fn of(past: &'u mut Vec<T>, future: &'u mut Vec<T>) -> UndoStack<'u, T> {
+impl<T> UndoStack<T> {
+    /// Stacks with these entries, such as those of an earlier visit.
+    pub fn new(past: Vec<T>, future: Vec<T>) -> UndoStack<T> {
         UndoStack { past, future }
     }
 
-    /// The same stacks, in which an undo is a redo.
-    #[must_use]
-    pub fn reversed(self) -> UndoStack<'u, T> {
-        UndoStack { past: self.future, future: self.past }
+    /// What *Undo* brings back.
+    pub fn past(&self) -> &[T] {
+        &self.past
+    }
+
+    /// What *Redo* brings back.
+    pub fn future(&self) -> &[T] {
+        &self.future
     }
 
     /// Records the stage as it was before a change. What was undone cannot come back after that.
-    pub fn remember(self, before: T) {
+    pub fn remember(&mut self, before: T) {
         self.past.push(before);
         if self.past.len() > MOST_UNDO {
             self.past.remove(0);
@@ -31,23 +35,28 @@ impl<'u, T> UndoStack<'u, T> {
         self.future.clear();
     }
 
-    /// Takes the newest entry out.
-    pub fn pop(self) -> Option<T> {
+    /// Takes out the entry that *Undo* brings back.
+    pub fn pop_undo(&mut self) -> Option<T> {
         self.past.pop()
     }
 
+    /// Takes out the entry that *Redo* brings back.
+    pub fn pop_redo(&mut self) -> Option<T> {
+        self.future.pop()
+    }
+
     /// Records the stage as it was before an undo.
-    pub fn keep_for_redo(self, undone: T) {
+    pub fn keep_for_redo(&mut self, undone: T) {
         self.future.push(undone);
     }
 
-    /// Makes the last undo final.
-    pub fn forget_redo(self) {
-        self.future.clear();
+    /// Records the stage as it was before a redo.
+    pub fn keep_for_undo(&mut self, left: T) {
+        self.past.push(left);
     }
 
-    /// Puts other stacks in place, such as those of an earlier visit.
-    pub fn replace(self, [past, future]: [Vec<T>; 2]) {
-        (*self.past, *self.future) = (past, future);
+    /// Makes the last undo final.
+    pub fn forget_redo(&mut self) {
+        self.future.clear();
     }
 }

@@ -5,8 +5,10 @@ use lockscope_cluster::{Act, Caption, short_name};
 use lockscope_core::run::NodeKind;
 use lockscope_core::run::link::RULES;
 use lockscope_core::systems::Fact;
-use lockscope_narrate::{self as narrate, Tone};
-use lockscope_state::{Puzzle, strings};
+use lockscope_narrate as narrate;
+use lockscope_narrate::Tone;
+use lockscope_state::stage::Puzzle;
+use lockscope_state::strings;
 
 use crate::free_caption::{FreeCaption, free_caption};
 use crate::last_action::last_action;
@@ -45,14 +47,14 @@ pub fn words(play: &Play) -> Words {
         return Words { action: String::new(), caption, prompt: String::new(), is_written: true };
     }
     // A teacher's link to a stop must still show the teacher's words.
-    if let Some(stop) = play.reached_stop().filter(|_| only_rules_differ(&state.notices.notes)) {
+    if let Some(stop) = play.reached_stop().filter(|_| only_rules_differ(state.page.link_notes())) {
         let mut words = of_stop(play, stop);
         words.caption.text +=
             " (The rules have changed since this link was made, but not its run.)";
         return words;
     }
-    if !state.notices.notes.is_empty() {
-        let (title, text) = (strings::LINK_TITLE.into(), state.notices.notes.join(" "));
+    if !state.page.link_notes().is_empty() {
+        let (title, text) = (strings::LINK_TITLE.into(), state.page.link_notes().join(" "));
         return Words {
             action: String::new(),
             caption: Caption { tone: Tone::Calm, title, text },
@@ -60,7 +62,7 @@ pub fn words(play: &Play) -> Words {
             is_written: false,
         };
     }
-    if let Some(stop) = play.reached_stop().filter(|_| !state.stage.stepped) {
+    if let Some(stop) = play.reached_stop().filter(|_| !state.stage.stepped()) {
         return of_stop(play, stop);
     }
     let FreeCaption { mut action, mut caption } = free_caption(state);
@@ -70,12 +72,12 @@ pub fn words(play: &Play) -> Words {
         return if is_written { words } else { shortened(words) };
     }
     if let Some(question) = play.open_question() {
-        let is_answered = state.timing().puzzle.is_some_and(|puzzle| puzzle != Puzzle::Open);
+        let is_answered = state.stage.puzzle().is_some_and(|puzzle| puzzle != Puzzle::Open);
         let prompt = if is_answered { "" } else { question };
         return Words { action, caption, prompt: prompt.into(), is_written: true };
     }
     if let Some(Act::Pause(client)) = play.asked_act().filter(|_| play.reached_stop().is_none()) {
-        let name = short_name(&state.show.run, client);
+        let name = short_name(&state.show().run, client);
         let title = format!("{name} has read the balance, and has not written yet.");
         action = last_action(state).map(|action| action.words).unwrap_or_default();
         caption = Caption { tone: Tone::Calm, title, text: String::new() };
@@ -104,15 +106,15 @@ fn shortened(mut words: Words) -> Words {
 fn has_just_left_story(play: &Play) -> bool {
     let state = &play.state;
     play.mode == Mode::Unguided
-        && !state.playback.playing
-        && !state.stage.stepped
+        && !state.playback().playing
+        && !state.stage.stepped()
         && !play.is_at_limit()
         && last_action(state).is_none()
 }
 
 /// The text for a scenario's stop. Generated text fills in what the author left empty.
 fn of_stop(play: &Play, stop: &Stop) -> Words {
-    let (cluster, moment) = (play.state.show.cluster(), play.state.head.moment());
+    let (cluster, moment) = (play.state.show().cluster(), play.state.head().moment());
     let outcome =
         cluster.situation(moment, stop.event).outcome.filter(|caption| caption.tone != Tone::Calm);
     let usual = outcome.unwrap_or_else(|| cluster.caption(moment));
@@ -128,7 +130,7 @@ fn of_stop(play: &Play, stop: &Stop) -> Words {
 
 /// The press that time waits for, in words.
 fn instruction(play: &Play) -> Option<String> {
-    let name = |node| narrate::name_in_sentence(&play.state.show.run, node);
+    let name = |node| narrate::name_in_sentence(&play.state.show().run, node);
     Some(match play.asked_act() {
         Some(Act::Pause(node)) => format!("Now pause {}.", name(node)),
         Some(Act::Wake(node)) => format!("Now wake {}.", name(node)),
@@ -144,15 +146,16 @@ fn instruction(play: &Play) -> Option<String> {
 }
 
 fn prompt(play: &Play) -> String {
-    let (state, run) = (&play.state, &play.state.show.run);
+    let (state, run) = (&play.state, &play.state.show().run);
     let is_led = !play.is_free() || play.reached_stop().is_some();
-    if let Some(words) = (is_led && !state.playback.playing).then(|| instruction(play)).flatten() {
+    if let Some(words) = (is_led && !state.playback().playing).then(|| instruction(play)).flatten()
+    {
         return words;
     }
     if play.next().is_some() || play.is_scenario_over() && play.reached_stop().is_some() {
         return String::new();
     }
-    if let Some(notice) = state.notices.notice {
+    if let Some(notice) = state.page.notice() {
         return notice.into();
     }
     if play.is_at_limit() {
@@ -175,9 +178,9 @@ fn prompt(play: &Play) -> String {
 /// ZooKeeper has bounds for a session's timeout, so the field may name another one than the queue.
 fn granted_timeout(play: &Play) -> Option<String> {
     let (state, (key, wanted)) = (&play.state, play.state.ttl()?);
-    let mut edits = state.show.run.compiled.edits.iter().filter_map(|edit| edit.setting());
-    let world = edits.any(|(own, ..)| own == key).then(|| state.show.world(state.head))?;
-    let servers = state.show.run.names().of_kind(NodeKind::Service);
+    let mut edits = state.show().run.compiled.edits.iter().filter_map(|edit| edit.setting());
+    let world = edits.any(|(own, ..)| own == key).then(|| state.show().world(state.head()))?;
+    let servers = state.show().run.names().of_kind(NodeKind::Service);
     let granted = servers.flat_map(|server| world.facts(server)).find_map(|fact| match fact {
         Fact::Session { span, .. } => Some(span),
         _ => None,

@@ -28,7 +28,8 @@ pub fn check(file: &Lesson) -> Result<(), String> {
 
 fn guided_round(file: &Rc<Playground>, tab: usize) -> Result<(), String> {
     let needs_deposit = "expected a client that acquires the lock, reads a cell, works and writes";
-    let obey = |play: &Play, act| play.after(Action::Hand(act, play.state.head.at)).at_next_stop();
+    let obey =
+        |play: &Play, act| play.after(Action::Hand(act, play.state.head().at)).at_next_stop();
     let play = Play::open(file, tab, Mode::Story)
         .ok_or_else(|| format!("no client reads; {needs_deposit}"))?;
     if play.is_checking() {
@@ -50,7 +51,7 @@ fn guided_round(file: &Rc<Playground>, tab: usize) -> Result<(), String> {
             and write the same cell"
             .into());
     }
-    match play.press(Press::Switch, play.state.head.at).at_next_stop().has_rejected() {
+    match play.press(Press::Switch, play.state.head().at).at_next_stop().has_rejected() {
         true => Ok(()),
         false => Err(format!(
             "“{}” rejects no write; expected monotonically increasing tokens",

@@ -1,8 +1,9 @@
 //! A presenter's clicker: one key does what the caption asks for, and the other takes that back.
 
-use lockscope_state::action::{EditAction, PlaybackAction};
-use lockscope_state::progress::Progress;
-use lockscope_state::{Action, Puzzle, TimingChange};
+use lockscope_state::Action;
+use lockscope_state::action::{EditAction, PlaybackAction, StageAction, TimingChange};
+use lockscope_state::stage::Puzzle;
+use lockscope_state::stage::progress::Progress;
 
 use crate::guidance::Next;
 use crate::mode::Mode;
@@ -11,15 +12,14 @@ use crate::play::{Play, Press};
 impl Play {
     /// While time runs, this skips to where it will stop.
     pub(crate) fn forward(&self) -> Play {
-        let now = self.state.head.at;
+        let now = self.state.head().at;
         match self.asked_act() {
             _ if self.mode == Mode::Comparison => self.clone(),
             _ if matches!(self.next(), Some(Next::Comparison)) => self.in_mode(Mode::Comparison),
-            _ if self.state.playback.playing => self.at_next_stop(),
+            _ if self.state.playback().playing => self.at_next_stop(),
             Some(act) => self.after(Action::Hand(act, now)),
-            None if self.asks_for_shortest() => {
-                self.with_timing(TimingChange::Puzzle(Puzzle::GivenUp))
-            }
+            None if self.asks_for_shortest() => self
+                .after(Action::Stage(StageAction::Timing(TimingChange::Puzzle(Puzzle::GivenUp)))),
             None if self.asks_for_switch() => self.press(Press::Switch, now),
             None if self.state.at_end() => self.clone(),
             None => self.playing(PlaybackAction::Play),
@@ -41,7 +41,8 @@ impl Play {
 
     fn at_earlier_stop(&self) -> Option<Play> {
         let state = &self.state;
-        let is_past = |at| at < state.head.at || at == state.head.at && state.playback.playing;
+        let is_past =
+            |at| at < state.head().at || at == state.head().at && state.playback().playing;
         self.stops().rfind(|stop| is_past(stop.at(state))).map(|stop| self.at_stop(stop))
     }
 
@@ -53,7 +54,7 @@ impl Play {
     /// The stop that a press on the main button leads to, without the beats on the way there.
     #[must_use]
     pub fn at_stop_after_press(&self) -> Play {
-        self.press(Press::Main, self.state.head.at).at_next_stop()
+        self.press(Press::Main, self.state.head().at).at_next_stop()
     }
 
     /// Where running time will stop. If nothing stops it, that is now.

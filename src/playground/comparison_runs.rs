@@ -8,8 +8,8 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::Micros;
 use lockscope_diagram::timing::{Outcome, OutcomeKind};
 use lockscope_lesson::Lesson;
+use lockscope_state::current_run::shown_run::simulated;
 use lockscope_state::own_edits;
-use lockscope_state::shown_run::simulated;
 
 use crate::comparison::{Cell, ComparedLock, Comparison, STEPS};
 use crate::scenario::Playground;

@@ -19,7 +19,7 @@ pub(crate) struct FreeCaption {
 pub(crate) fn free_caption(state: &State) -> FreeCaption {
     let without_action = |caption| FreeCaption { action: String::new(), caption };
     // After a step, the caption explains the diagram row that the step reached.
-    if state.stage.stepped {
+    if state.stage.stepped() {
         return without_action(state.caption());
     }
     let is_written = state.stage_beat().is_some_and(|beat| !beat.caption.text.is_empty())
@@ -28,10 +28,10 @@ pub(crate) fn free_caption(state: &State) -> FreeCaption {
         return without_action(state.caption());
     };
     let Situation { outcome, depends_on_settings, fault, holders, is_handover, has_stale_holder } =
-        state.show.cluster().situation(state.head.moment(), action.since);
+        state.show().cluster().situation(state.head().moment(), action.since);
     // Right after the action, any outcome would read as its effect.
     let outcome = outcome.filter(|_| action.since > 0 || depends_on_settings);
-    let holders = if is_handover && state.playback.playing { String::new() } else { holders };
+    let holders = if is_handover && state.playback().playing { String::new() } else { holders };
     let (action, caption) = match state.harmless_caption().or(outcome) {
         Some(outcome) => (action.words, outcome),
         None => {

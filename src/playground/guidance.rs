@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use lockscope_lesson::NextLesson;
 use lockscope_narrate::Tone;
-use lockscope_state::{HiddenDetails, Puzzle, State, TimingChange, own_edits};
+use lockscope_state::action::{GuideAction, StageAction, TimingChange};
+use lockscope_state::stage::{HiddenDetails, Puzzle};
+use lockscope_state::{Action, own_edits};
 
 use crate::comparison::Comparison;
 use crate::mode::Mode;
@@ -28,7 +30,7 @@ pub enum Next<'p> {
 impl Play {
     /// The name of the scenario that this play has begun with.
     pub fn scenario_name(&self) -> &str {
-        tab::without_joins(&self.state.lesson.variants[self.state.variant].name)
+        tab::without_joins(&self.state.lesson().variants[self.state.variant()].name)
     }
 
     /// The title of that scenario.
@@ -55,12 +57,12 @@ impl Play {
         let all = self.scenario().into_iter().flat_map(|scenario| &scenario.stops);
         let ttl = self.state.ttl().map(|(_, ttl)| ttl.0).unwrap_or_default();
         let is_guided = self.mode != Mode::Unguided;
-        all.filter(move |stop| is_guided && stop.run == self.state.show.hash() && stop.ttl == ttl)
+        all.filter(move |stop| is_guided && stop.run == self.state.show().hash() && stop.ttl == ttl)
     }
 
     /// The stop at which time stands. A link has only a time, so it opens at the end of that instant.
     pub(crate) fn reached_stop(&self) -> Option<&Stop> {
-        let State { head, playback, .. } = &*self.state;
+        let (head, playback) = (self.state.head(), self.state.playback());
         let is_here =
             |stop: &&Stop| Some(stop.event) <= head.event && stop.at(&self.state) == head.at;
         self.stops().find(is_here).filter(|_| !playback.playing)
@@ -68,33 +70,40 @@ impl Play {
 
     /// The scenario's next stop in the run on screen.
     pub(crate) fn stop_ahead(&self) -> Option<&Stop> {
-        self.stops().find(|stop| Some(stop.event) > self.state.head.event)
+        self.stops().find(|stop| Some(stop.event) > self.state.head().event)
     }
 
     /// Copies the scenario's beats, stops and puzzle into the state, and marks the current stop.
     pub(crate) fn with_guidance(mut self) -> Play {
         self.has_checked |= self.is_checking();
         let hidden = self.hidden_details();
-        if hidden != self.state.hidden_details() {
-            Rc::make_mut(&mut self.state).hide_details(hidden);
+        if hidden != self.state.stage.hidden_details() {
+            self.guide(GuideAction::Hide(hidden));
         }
         if self.state.is_guided() != self.stops().next().is_some() {
             let legs = self.stops().map(Stop::leg).collect();
-            Rc::make_mut(&mut self.state).guide(legs);
+            self.guide(GuideAction::Legs(legs));
         }
         if !self.state.is_free_play() {
-            Rc::make_mut(&mut self.state).begin_free_play();
+            self.guide(GuideAction::FreePlay);
         }
         let is_puzzle = self.scenario().is_some_and(|scenario| scenario.is_puzzle);
-        match (is_puzzle, self.state.timing().puzzle) {
-            (true, None) => self = self.with_timing(TimingChange::Puzzle(Puzzle::Open)),
-            (false, Some(_)) => Rc::make_mut(&mut self.state).end_puzzle(),
+        match (is_puzzle, self.state.stage.puzzle()) {
+            (true, None) => {
+                let open = StageAction::Timing(TimingChange::Puzzle(Puzzle::Open));
+                self.state = Rc::new(self.reduced(Action::Stage(open)));
+            }
+            (false, Some(_)) => self.guide(GuideAction::EndPuzzle),
             _ => {}
         }
         if self.reached_stop().is_some() {
-            Rc::make_mut(&mut self.state).mark_stop();
+            self.guide(GuideAction::MarkStop);
         }
         self
+    }
+
+    pub(crate) fn guide(&mut self, action: GuideAction) {
+        self.state = Rc::new(self.reduced(Action::Guide(action)));
     }
 
     /// What a first story has not explained yet. Nothing uses a token until the storage checks it.
@@ -103,18 +112,12 @@ impl Play {
         HiddenDetails { tokens: is_plain && !self.has_checked, protocol: is_plain }
     }
 
-    /// Returns a copy of the play with `change` applied to its timing diagram.
-    #[must_use]
-    pub fn with_timing(&self, change: TimingChange) -> Play {
-        Play { state: Rc::new(self.state.with_timing(change)), ..self.clone() }
-    }
-
     /// Whether playback is paused at an unsolved puzzle, in which the learner looks for the
     /// shortest fault duration that does harm.
     pub(crate) fn asks_for_shortest(&self) -> bool {
         let state = &self.state;
-        state.timing().puzzle == Some(Puzzle::Open)
-            && !state.playback.playing
+        state.stage.puzzle() == Some(Puzzle::Open)
+            && !state.playback().playing
             && state.timed_fault().is_some()
     }
 
@@ -125,8 +128,8 @@ impl Play {
         let stop = scenario.stops.last().filter(|stop| !stop.ask.is_empty())?;
         let is_retimed = scenario.stops.iter().all(|stop| stop.press.is_empty())
             && !state.is_guided()
-            && state.edits.len() == own_edits(&state.lesson, state.variant).len();
-        (is_retimed && !state.playback.playing).then_some(&stop.ask)
+            && state.edits().len() == own_edits(state.lesson(), state.variant()).len();
+        (is_retimed && !state.playback().playing).then_some(&stop.ask)
     }
 
     /// Whether time stands at the last stop, with no press left. Away from the stops, an open
@@ -137,7 +140,7 @@ impl Play {
             _ if self.asks_for_shortest() || self.mode == Mode::Unguided => false,
             Some((stop, last)) => stop.press.is_empty() && std::ptr::eq(stop, last),
             None => {
-                let rests_at_rejection = !self.state.playback.playing
+                let rests_at_rejection = !self.state.playback().playing
                     && self.tone() == Tone::Fenced
                     && self.asked_act().is_none();
                 self.open_question().is_some() || rests_at_rejection || self.has_played_past_end()
@@ -148,7 +151,7 @@ impl Play {
     /// Whether the learner has let a first story's run go on beyond its last stop.
     fn has_played_past_end(&self) -> bool {
         let last = self.stops().next_back().filter(|stop| stop.press.is_empty());
-        !self.is_free() && last.is_some_and(|stop| Some(stop.event) < self.state.head.event)
+        !self.is_free() && last.is_some_and(|stop| Some(stop.event) < self.state.head().event)
     }
 
     /// Where the main button leads once a story is over. The first stories lead from one to the

@@ -40,16 +40,16 @@ pub(crate) fn last_action(state: &State) -> Option<LastAction> {
     }
     let mut actions = joins(state);
     actions.extend(faults(state));
-    actions.retain(|action| action.at <= state.head.at);
+    actions.retain(|action| action.at <= state.head().at);
     actions.into_iter().max_by_key(|action| (action.is_newest, action.at))
 }
 
 /// One action for the start and one for the end of each fault that the learner added.
 fn faults(state: &State) -> Vec<LastAction> {
-    let (run, cluster) = (&*state.show.run, state.show.cluster());
-    let (planned, mut actions) = (own_edits(&state.lesson, state.variant), Vec::new());
-    let before = state.editing.past.last().map(|snapshot| &snapshot.run_key.edits);
-    for (index, (text, edit)) in state.edits.iter().zip(&run.compiled.edits).enumerate() {
+    let (run, cluster) = (&*state.show().run, state.show().cluster());
+    let (planned, mut actions) = (own_edits(state.lesson(), state.variant()), Vec::new());
+    let before = state.current.undo().past().last().map(|snapshot| &snapshot.run_key.edits);
+    for (index, (text, edit)) in state.edits().iter().zip(&run.compiled.edits).enumerate() {
         // The learner may have dragged the length of a scenario's fault.
         let is_planned =
             planned.iter().any(|scripted| without_length(scripted) == without_length(text));
@@ -62,7 +62,7 @@ fn faults(state: &State) -> Vec<LastAction> {
         // If the last action only ended this fault, then starting it was an earlier action.
         let is_same = |old: &String| without_length(old) == without_length(text);
         let has_just_begun = is_newest && !before.is_some_and(|before| before.iter().any(is_same));
-        if Some(event.0) <= state.head.event {
+        if Some(event.0) <= state.head().event {
             let (mut words, at) = (fault.by_learner(), run.record.event(event).at);
             // A pause that is tried on another lock comes with its length, so nobody has ended it.
             let length = edit.lasts.filter(|length| *length < run.compiled.plan.until);
@@ -72,14 +72,15 @@ fn faults(state: &State) -> Vec<LastAction> {
             }
             let is_newest = has_just_begun;
             // What a pause has interrupted is no longer true once the client has woken.
-            let is_fault = length.is_none_or(|length| state.head.at < at.plus(length));
+            let is_fault = length.is_none_or(|length| state.head().at < at.plus(length));
             actions.push(LastAction { words, since: event.0, is_fault, at, is_newest });
             if length.is_some() {
                 continue;
             }
         }
-        let end = end_of(run, edit, began)
-            .filter(|(_, since, _)| edit.fault.word == "delay" || Some(*since) <= state.head.event);
+        let end = end_of(run, edit, began).filter(|(_, since, _)| {
+            edit.fault.word == "delay" || Some(*since) <= state.head().event
+        });
         if let Some((verb, since, at)) = end {
             let words = format!("You {verb} {}.", fault.object);
             actions.push(LastAction { words, since, is_fault: true, at, is_newest });
@@ -120,10 +121,10 @@ fn end_of(run: &Run, edit: &Edit, began: EventId) -> Option<(&'static str, u32, 
 
 /// One action for each client that the learner added, dated to the client's start.
 fn joins(state: &State) -> Vec<LastAction> {
-    let (run, name) = (&*state.show.run, &state.lesson.variants[state.variant].name);
+    let (run, name) = (&*state.show().run, &state.lesson().variants[state.variant()].name);
     let starts = Vec::from_iter(tab::joins(name).filter_map(Micros::parse));
     let clients = Vec::from_iter(run.names().of_kind(NodeKind::Client));
-    let before = state.editing.past.last().map(|snapshot| &snapshot.run_key.variant);
+    let before = state.current.undo().past().last().map(|snapshot| &snapshot.run_key.variant);
     let added = clients[clients.len().saturating_sub(starts.len())..].iter().zip(starts);
     let join = |(client, at)| LastAction {
         words: format!("You added client {}.", short_name(run, client)),
@@ -138,14 +139,14 @@ fn joins(state: &State) -> Vec<LastAction> {
 /// Describes the last action if it toggled *Reject stale writes* or changed the TTL, as in
 /// `You set the TTL to 5 s.`
 fn changed_setting(state: &State) -> Option<String> {
-    let before = &state.editing.past.last()?.run_key;
-    let added = state.edits.iter().filter(|text| !before.edits.contains(text));
-    let removed = before.edits.iter().filter(|text| !state.edits.contains(text));
+    let before = &state.current.undo().past().last()?.run_key;
+    let added = state.edits().iter().filter(|text| !before.edits.contains(text));
+    let removed = before.edits.iter().filter(|text| !state.edits().contains(text));
     let is_check = |text: &String| Some(parse_edit(text, &[]).ok()?.setting()?.0 == Check::KEY);
     let changes = Option::<Vec<bool>>::from_iter(added.chain(removed).map(is_check))?;
-    let is_same_variant = before.variant == state.lesson.variants[state.variant].name;
+    let is_same_variant = before.variant == state.lesson().variants[state.variant()].name;
     if *changes.first().filter(|_| is_same_variant)? {
-        let is_on = state.show.run.check_at(state.head.at) != Check::None;
+        let is_on = state.show().run.check_at(state.head().at) != Check::None;
         return Some(format!(
             "You switched {} “{}”.",
             if is_on { "on" } else { "off" },

@@ -3,8 +3,8 @@
 use lockscope_core::run::{Link, node_ids};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::Lesson;
-use lockscope_state::address::Route;
-use lockscope_state::{Destination, Shown, State};
+use lockscope_state::links::address::Route;
+use lockscope_state::{Destination, State};
 
 use crate::mode::Mode;
 use crate::tab::tab_of;
@@ -23,7 +23,6 @@ const PARTS: [(Mode, &str); 3] =
 pub struct Linked {
     pub(crate) place: Destination,
     pub(crate) mode: Mode,
-    pub(crate) picture: Option<Shown>,
 }
 
 impl Linked {
@@ -45,7 +44,7 @@ impl Linked {
             present,
             ..place
         };
-        Some(Linked { place, mode, picture: Shown::in_route(&route) })
+        Some(Linked { place, mode })
     }
 
     /// The edition of the playground's file that the link was made on.
@@ -61,18 +60,18 @@ impl Linked {
 
 /// An unfinished pause stays unfinished, so the receiver can wake the client.
 pub(crate) fn write(state: &State, mode: Mode) -> String {
-    let (lesson, seed) = (&state.lesson, state.lesson.scenario.seed);
+    let (lesson, seed) = (state.lesson(), state.lesson().scenario.seed);
     let link = Link {
         lesson: ID.into(),
-        variant: Some(lesson.variants[state.variant].name.clone()),
-        seed: (seed != state.own_seed).then_some(seed),
-        time: Some(state.head.at),
+        variant: Some(lesson.variants[state.variant()].name.clone()),
+        seed: (seed != state.current.own_seed()).then_some(seed),
+        time: Some(state.head().at),
         part: PARTS.into_iter().find(|(known, _)| *known == mode).map(|(_, word)| word.into()),
-        edits: (!state.edits.is_empty()).then(|| state.edits.clone()),
+        edits: (!state.edits().is_empty()).then(|| state.edits().to_vec()),
         view: state.picture_word().map(String::from),
         ..Link::default()
     };
-    let nodes = node_ids(&state.show.run.compiled.scenario, &Registry::standard());
-    let route = link.of_edition(lesson.edition).write(&nodes, state.show.hash());
+    let nodes = node_ids(&state.show().run.compiled.scenario, &Registry::standard());
+    let route = link.of_edition(lesson.edition).write(&nodes, state.show().hash());
     format!("{ROUTE}{}", route.strip_prefix(AS_LESSON).unwrap_or_default())
 }

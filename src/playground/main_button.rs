@@ -38,11 +38,11 @@ impl Play {
         } else {
             strings::PLAY_ON
         };
-        (!self.state.playback.playing).then(|| label.into())
+        (!self.state.playback().playing).then(|| label.into())
     }
 
     fn act_label(&self, act: Act) -> String {
-        let run = &self.state.show.run;
+        let run = &self.state.show().run;
         let name = |node| match short_name(run, node) {
             letter if letter.len() == 1 => format!("client {letter}"),
             _ => name_in_sentence(run, node),
@@ -68,7 +68,7 @@ impl Play {
     }
 
     pub(crate) fn side_in_words(&self, side: Side) -> String {
-        let run = &self.state.show.run;
+        let run = &self.state.show().run;
         let (nodes, _) = side.split(run).unwrap_or_default();
         Vec::from_iter(nodes.into_iter().map(|node| name_in_sentence(run, node))).join(" and ")
     }
@@ -76,7 +76,7 @@ impl Play {
     pub(crate) fn press_main(&self, now: Micros) -> Play {
         match self.offered_act() {
             _ if self.next().is_some() => self.forward(),
-            Some(act) => self.after(Action::Hand(act, now.max(self.state.head.at))),
+            Some(act) => self.after(Action::Hand(act, now.max(self.state.head().at))),
             None if self.asks_for_shortest() => self.forward(),
             None if self.is_over() && !self.asks_for_switch() => self.press(Press::Again, now),
             None => self.forward(),

@@ -5,7 +5,7 @@ use lockscope_cluster::fix;
 use lockscope_core::systems::Check;
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_narrate::isolated;
-use lockscope_state::caption_markup::caption_markup;
+use lockscope_state::stage::caption_markup::caption_markup;
 use lockscope_state::strings::{RESUME_STORY, playground as strings};
 
 use crate::caption::Words;
@@ -30,7 +30,7 @@ pub fn tabs(play: &Play, chosen: usize) -> Element {
 
 /// The switch *Reject stale writes*.
 pub fn switch(play: &Play) -> Element {
-    let (run, is_on) = (&play.state.show.run, play.is_checking());
+    let (run, is_on) = (&play.state.show().run, play.is_checking());
     let how = match fix::check_for(run) {
         Check::Version => "by version: there is no token".into(),
         Check::TOKEN if !play.is_free() => "by fencing token".into(),
@@ -53,7 +53,7 @@ pub fn switch(play: &Play) -> Element {
 pub fn caption(play: &Play, words: &Words) -> Element {
     let mut caption = caption_markup(&play.state, &words.caption, &words.prompt);
     if !words.action.is_empty() {
-        let action = play.state.show.cluster().with_hues(&format!("{} ", words.action));
+        let action = play.state.show().cluster().with_hues(&format!("{} ", words.action));
         caption.children[0].children.insert(0, tag("span", "last-action", action));
     }
     caption

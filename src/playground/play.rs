@@ -12,9 +12,10 @@ use lockscope_lesson::{Defence, SourceText, Variant};
 use lockscope_narrate::Tone;
 use lockscope_narrate::account::{Account, Moment};
 use lockscope_player::StepSize;
-use lockscope_state::action::{EditAction, PageAction, PlaybackAction};
-use lockscope_state::progress::Progress;
-use lockscope_state::{Action, Shown, State, own_edits};
+use lockscope_state::action::{EditAction, GuideAction, PageAction, PlaybackAction, StageAction};
+use lockscope_state::stage::View;
+use lockscope_state::stage::progress::Progress;
+use lockscope_state::{Action, State, own_edits};
 
 use crate::comparison_runs::pause_before_write;
 use crate::free_caption::free_caption;
@@ -87,13 +88,10 @@ impl Play {
     }
 
     /// Creates the play for a run that is already simulated. `None` if no client reads.
-    pub fn of(Simulated { mut state, file, mode, picture, is_linked }: Simulated) -> Option<Play> {
-        let text = fix::edit(&state.show.run);
+    pub fn of(Simulated { state, file, mode, is_linked }: Simulated) -> Option<Play> {
+        let text = fix::edit(&state.show().run);
         let edit = SourceText { text, ..SourceText::default() };
-        Rc::make_mut(&mut state.lesson).defences = vec![Defence { title: fix::TITLE.into(), edit }];
-        if let Some(picture) = picture {
-            state = state.with_picture(picture);
-        }
+        let state = state.with_defence(Defence { title: fix::TITLE.into(), edit });
         let can_open = mode != Mode::Comparison || file.comparison.is_some();
         let mode = if can_open { mode } else { Mode::Story };
         let play = Play { state: Rc::new(state), mode, has_checked: false, file }.with_guidance();
@@ -119,19 +117,19 @@ impl Play {
 
     /// Whether the switch is on.
     pub fn is_checking(&self) -> bool {
-        self.state.show.run.check_at(self.state.head.at) != Check::None
+        self.state.show().run.check_at(self.state.head().at) != Check::None
     }
 
     /// Whether there is a hue left for another client.
     pub fn has_room_for_client(&self) -> bool {
-        let clients = self.state.show.run.compiled.scenario.clients.len();
+        let clients = self.state.show().run.compiled.scenario.clients.len();
         clients < MOST_HUES && !self.is_at_limit()
     }
 
     /// Whether the run has ended because its time is up.
     pub(crate) fn is_at_limit(&self) -> bool {
-        let now = self.state.moment_of_press(self.state.head.at).at;
-        self.state.at_end() && self.state.show.run.compiled.plan.until.since(now) < LAST_SECONDS
+        let now = self.state.moment_of_press(self.state.head().at).at;
+        self.state.at_end() && self.state.show().run.compiled.plan.until.since(now) < LAST_SECONDS
     }
 
     /// Whether time cannot go on.
@@ -146,14 +144,14 @@ impl Play {
 
     /// The chance to pause a client that the guided round offers next.
     pub(crate) fn chance(&self) -> Option<Chance> {
-        let State { show, head, .. } = &*self.state;
+        let (show, head) = (self.state.show(), self.state.head());
         let is_needed = !self.is_free() && show.cluster().outcomes().is_empty();
-        is_needed.then(|| offered_chance(&show.run, *head)).flatten()
+        is_needed.then(|| offered_chance(&show.run, head)).flatten()
     }
 
     /// The client that the guided round offers to pause now.
     pub(crate) fn open_chance(&self) -> Option<ProcId> {
-        let (head, cluster) = (self.state.head, self.state.show.cluster());
+        let (head, cluster) = (self.state.head(), self.state.show().cluster());
         let client = self.chance().filter(|chance| Some(chance.from) <= head.event)?.client;
         let (act, _) = cluster.main_press(head.moment(), client)?;
         (act == Act::Pause(client)).then_some(client)
@@ -162,25 +160,25 @@ impl Play {
     /// The same, unless it has come up during the beats. *Skip* would turn into a pause under the learner's finger.
     pub(crate) fn early_chance(&self) -> Option<ProcId> {
         let opening = self.scenario().filter(|_| self.stop_ahead().is_some());
-        let since = self.state.show.time(self.chance()?.from);
+        let since = self.state.show().time(self.chance()?.from);
         self.open_chance().filter(|_| opening.is_none_or(|scenario| since.0 <= scenario.from))
     }
 
     /// The next event at which time waits, besides the player's own stops.
     pub fn stop(&self) -> Option<u32> {
         let (state, ahead) = (&self.state, self.stop_ahead().map(|stop| stop.event));
-        let chance = || Some(self.chance()?.stop).filter(|stop| Some(*stop) > state.head.event);
+        let chance = || Some(self.chance()?.stop).filter(|stop| Some(*stop) > state.head().event);
         ahead.or_else(chance).or_else(|| {
-            let is_near = |halt| state.show.time(halt).since(state.head.at) <= LONGEST_STRETCH;
+            let is_near = |halt| state.show().time(halt).since(state.head().at) <= LONGEST_STRETCH;
             let has_halt = Progress::new(state).halt.is_some_and(is_near);
-            end_of_round(&state.show.run, state.head).filter(|_| !has_halt)
+            end_of_round(&state.show().run, state.head()).filter(|_| !has_halt)
         })
     }
 
     /// The press that time has stopped for.
     pub fn asked_act(&self) -> Option<Act> {
-        let (state, head) = (&self.state, self.state.head);
-        if state.playback.playing || self.is_at_limit() {
+        let (state, head) = (&self.state, self.state.head());
+        if state.playback().playing || self.is_at_limit() {
             return None;
         }
         if let Some(stop) = self.reached_stop() {
@@ -194,7 +192,7 @@ impl Play {
     pub fn asks_for_switch(&self) -> bool {
         match self.reached_stop() {
             Some(stop) => stop.press == SWITCH,
-            None if self.state.playback.playing || self.open_question().is_some() => false,
+            None if self.state.playback().playing || self.open_question().is_some() => false,
             None => !self.is_checking() && self.tone() == Tone::Harm,
         }
     }
@@ -223,20 +221,7 @@ impl Play {
     }
 
     fn is_client(&self, node: ProcId) -> bool {
-        self.state.show.run.names().node(node).kind == NodeKind::Client
-    }
-
-    /// Returns a copy of the play that records whether the sequence diagram is hidden or is shown
-    /// beside the cluster.
-    #[must_use]
-    pub fn with_diagram_hidden(&self, is_hidden: bool) -> Play {
-        Play { state: Rc::new(self.state.with_diagram_hidden(is_hidden)), ..self.clone() }
-    }
-
-    /// Returns a copy of the play after a press on one of the tabs above the pictures.
-    #[must_use]
-    pub fn with_picture(&self, choice: Shown) -> Play {
-        Play { state: Rc::new(self.state.with_picture(choice)), ..self.clone() }
+        self.state.show().run.names().node(node).kind == NodeKind::Client
     }
 
     /// The play after an action of the stage.
@@ -245,7 +230,7 @@ impl Play {
         match action {
             _ if !self.state.allows(&action) => self.clone(),
             Action::Hand(act, now) if let Some(fault) = self.scripted_pause(act) => {
-                let plays = self.state.playback.playing || self.reached_stop().is_some();
+                let plays = self.state.playback().playing || self.reached_stop().is_some();
                 self.reduce(Action::Hand(Act::AtRow { fault, plays }, now))
             }
             // An early pause counts as the first stop's. At its own time it would make a run without beats.
@@ -256,7 +241,9 @@ impl Play {
                 let mode = if self.is_free() { self.mode } else { Mode::StoryWithControls };
                 Play { mode, ..self.clone() }.reduce(action)
             }
-            Action::Drag(_) if !self.state.timing().is_shown => self.reduce(action).at_answer(),
+            Action::Drag(_) if self.state.stage.view() != View::Timing => {
+                self.reduce(action).at_answer()
+            }
             _ => self.reduce(action),
         }
     }
@@ -266,27 +253,23 @@ impl Play {
     fn scripted_pause(&self, act: Act) -> Option<RowFault> {
         let stop = self.stops().find(|stop| stop.act() == Some(act))?;
         let fault = stop.pause_before_write()?;
-        let is_ahead = Some(fault.event(&self.state.show.run)?.0) > self.state.head.event;
+        let is_ahead = Some(fault.event(&self.state.show().run)?.0) > self.state.head().event;
         (is_ahead && (!self.is_free() || self.asked_act() == Some(act))).then_some(fault)
     }
 
     fn stop_asking_for(&self, act: Act) -> Option<&Stop> {
         let is_offered =
-            self.state.playback.playing && self.open_chance().map(Act::Pause) == Some(act);
+            self.state.playback().playing && self.open_chance().map(Act::Pause) == Some(act);
         self.stop_ahead().filter(|stop| is_offered && stop.act() == Some(act))
     }
 
     /// Moves to the run's first harm or rejection, or else to its conclusion, if a question is
     /// open. While a scenario asks for a number, each new one shows what comes of it.
     fn at_answer(self) -> Play {
-        let outcome = self.state.show.cluster().outcomes().first().copied();
+        let outcome = self.state.show().cluster().outcomes().first().copied();
         let answer = outcome.or_else(|| Some(self.state.conclusion()?.event));
         match answer.filter(|_| self.open_question().is_some()) {
-            Some(event) => {
-                let mut state = (*self.state).clone();
-                state.stop_at(event);
-                self.with(state)
-            }
+            Some(event) => self.with(self.reduced(Action::Guide(GuideAction::StopAt(event)))),
             None => self,
         }
     }
@@ -296,22 +279,28 @@ impl Play {
     fn reduce(&self, action: Action) -> Play {
         let is_asked = matches!(action, Action::Hand(act, _) if Some(act) == self.asked_act());
 
-        let is_passive =
-            matches!(action, Action::Page(_) | Action::Playback(PlaybackAction::Speed(_)));
+        let is_passive = match action {
+            Action::Stage(StageAction::Front(_)) => false,
+            Action::Stage(_) | Action::Page(_) | Action::Playback(PlaybackAction::Speed(_)) => true,
+            _ => false,
+        };
         let Some(state) = self.state.after_without_workbench(self.without_log(action)) else {
             return self.clone();
         };
         let mut next = self.with(state);
-        if !is_passive && self.state.notices.notice.is_some() && next.state.head != self.state.head
+        if !is_passive
+            && self.state.page.notice().is_some()
+            && next.state.head() != self.state.head()
         {
             next = next.after(Action::Page(PageAction::HideNotice));
         }
-        if !is_passive && !next.state.notices.notes.is_empty() {
+        if !is_passive && !next.state.page.link_notes().is_empty() {
             next = next.after(Action::Page(PageAction::HideLinkNotes));
         }
         // At the end of a run, *Play* would rewind it.
-        let can_go_on =
-            !next.state.playback.playing && !next.state.at_end() && !next.state.is_at_conclusion();
+        let can_go_on = !next.state.playback().playing
+            && !next.state.at_end()
+            && !next.state.is_at_conclusion();
         if is_asked && can_go_on && next.asked_act().is_none() && next.reached_stop().is_none() {
             next = next.playing(PlaybackAction::Play);
         }
@@ -321,7 +310,7 @@ impl Play {
     /// A step to a decision would need the log's sentences, which this page does not load. It steps to
     /// the next instant with a decision instead.
     fn without_log(&self, action: Action) -> Action {
-        let State { show, head, .. } = &*self.state;
+        let (show, head) = (self.state.show(), self.state.head());
         let mut times = show.decisions.iter().map(|event| show.time(*event));
         Action::Playback(PlaybackAction::Seek(match action {
             Action::Playback(PlaybackAction::Step(StepSize::Decision, true)) => {
@@ -350,7 +339,7 @@ impl Play {
 
     /// Whether the storage has rejected a request so far.
     pub(crate) fn has_rejected(&self) -> bool {
-        let State { show, head, .. } = &*self.state;
+        let (show, head) = (self.state.show(), self.state.head());
         let is_rejection = |event: &u32| {
             matches!(show.run.record.event(EventId(*event)).note(), Some(Testimony::Reject(..)))
         };
@@ -379,23 +368,23 @@ impl Play {
     fn switched(&self) -> Play {
         let state = &self.state;
         // A link of version 0.3.0 switches the check on at some time, and may switch it off again.
-        let edits = state.edits.iter().zip(&state.show.run.compiled.edits);
+        let edits = state.edits().iter().zip(&state.show().run.compiled.edits);
         let others =
             edits.filter(|(_, edit)| edit.setting().is_none_or(|(key, ..)| key != Check::KEY));
         let mut plain = Vec::from_iter(others.map(|(text, _)| text.clone()));
-        plain.extend(self.is_checking().then(|| state.lesson.defences[0].edit.text.clone()));
+        plain.extend(self.is_checking().then(|| state.lesson().defences[0].edit.text.clone()));
         let is_plain =
-            plain.len() == state.edits.len() && plain.iter().all(|e| state.edits.contains(e));
+            plain.len() == state.edits().len() && plain.iter().all(|e| state.edits().contains(e));
         let play = if is_plain {
             self.clone()
         } else {
-            self.with(state.with_run(state.variant, plain, state.head.at))
+            self.with_run(state.variant(), plain, state.head().at)
         };
         let mut next = play.after(Action::Edit(EditAction::Defend(0)));
         // A scenario repeats only what its beats tell.
         let first_beat = next.stop_ahead().and_then(|stop| stop.beats.first());
         if let Some(beat) = first_beat.filter(|_| self.asks_for_switch()) {
-            let at = next.state.show.time(beat.event);
+            let at = next.state.show().time(beat.event);
             next = next.playing(PlaybackAction::Seek(at)).playing(PlaybackAction::Play);
         }
         next
@@ -404,18 +393,19 @@ impl Play {
     fn with_client(&self, now: Micros) -> Option<Play> {
         let state = self.has_room_for_client().then_some(&self.state)?;
         let start = Micros(now.0.next_multiple_of(10_000));
-        let larger = tab::with_client(&state.lesson, &state.lesson.variants[state.variant], start)?;
-        let (run, mut edits) = (&state.show.run, state.edits.clone());
+        let larger =
+            tab::with_client(state.lesson(), &state.lesson().variants[state.variant()], start)?;
+        let (run, mut edits) = (&state.show().run, state.edits().to_vec());
         let new = larger.clients.keys().find(|id| run.names().find(id).is_none())?;
-        edits.extend(hand::joining_cut(run, state.head.moment(), new, start));
+        edits.extend(hand::joining_cut(run, state.head().moment(), new, start));
         let next = self.with_variant(larger, edits, start);
-        Some(if state.playback.playing { next.playing(PlaybackAction::Play) } else { next })
+        Some(if state.playback().playing { next.playing(PlaybackAction::Play) } else { next })
     }
 
     /// The length of the pause that the learner could try on another lock. It must be a holder's, and
     /// must have ended.
     pub fn finished_pause(&self) -> Option<Micros> {
-        let (run, edit) = (&self.state.show.run, self.state.timed_fault()?.edit);
+        let (run, edit) = (&self.state.show().run, self.state.timed_fault()?.edit);
         let began = run.edit_events[edit]?;
         let account = Account::at(run, Moment::of_event(run, began.0));
         account.believed().find(|hold| hold.client == run.record.event(began).node)?;
@@ -426,34 +416,42 @@ impl Play {
     /// This tab's own run with a pause as long as that of `other`, before the first client's write.
     /// It opens at the result, and takes the switch and the picture from `other`.
     pub fn with_pause_of(&self, other: &Play) -> Option<Play> {
-        let run = &self.state.show.run;
-        let mut edits = own_edits(&self.state.lesson, 0);
+        let run = &self.state.show().run;
+        let mut edits = own_edits(self.state.lesson(), 0);
         let index = edits.len();
         edits.push(pause_before_write(run, other.finished_pause()?)?);
         edits.extend(other.is_checking().then(|| fix::edit(run)));
-        let mut state = (*self.state).clone();
-        state.end_puzzle();
-        state = state.at_result(0, &edits, Some(index));
-        if let Some(picture) = other.state.chosen_picture() {
-            state = state.with_picture(picture);
+        let mut next = Play { mode: Mode::Unguided, ..self.clone() };
+        next.guide(GuideAction::EndPuzzle);
+        next.state = next.reduced(Action::Edit(EditAction::ShowResult(0, edits, index))).into();
+        if let Some(tab) = other.state.chosen_tab() {
+            next.state = next.reduced(Action::Stage(StageAction::Tab(tab))).into();
         }
-        Some(Play { mode: Mode::Unguided, ..self.clone() }.with(state))
+        Some(next.with_guidance())
     }
 
     fn with_variant(&self, variant: Variant, edits: Vec<String>, at: Micros) -> Play {
-        let mut state = (*self.state).clone();
-        let index = state.lesson.variant_index(&variant.name).unwrap_or_else(|| {
-            Rc::make_mut(&mut state.lesson).variants.push(variant);
-            Rc::make_mut(&mut state.written).push(None);
-            state.written.len() - 1
-        });
-        self.with(state.with_run(index, edits, at))
+        let known = self.state.lesson().variant_index(&variant.name);
+        let index = known.unwrap_or(self.state.lesson().variants.len());
+        let mut next = self.clone();
+        next.guide(GuideAction::AddVariant(variant.into()));
+        next.with_run(index, edits, at)
+    }
+
+    fn with_run(&self, variant: usize, edits: Vec<String>, at: Micros) -> Play {
+        self.with(self.reduced(Action::Edit(EditAction::Show(variant, edits, at))))
+    }
+
+    /// The state after an action, without the rules of this page. The start page lacks the
+    /// workbench's code, so an action that needs it changes nothing.
+    pub(crate) fn reduced(&self, action: Action) -> State {
+        self.state.after_without_workbench(action).unwrap_or_else(|| (*self.state).clone())
     }
 
     /// The switch and the TTL stay as they are.
     fn again(&self) -> Option<Play> {
-        let (state, own) = (&self.state, own_edits(&self.state.lesson, self.state.variant));
-        let edits = state.edits.iter().zip(&state.show.run.compiled.edits);
+        let (state, own) = (&self.state, own_edits(self.state.lesson(), self.state.variant()));
+        let edits = state.edits().iter().zip(&state.show().run.compiled.edits);
         let settings = edits.filter(|(_, edit)| matches!(edit.setting(), Some((_, _, None))));
         let kept = settings.map(|(text, _)| text.clone()).filter(|text| !own.contains(text));
         self.restarted(self.scenario_name(), kept.collect())
@@ -462,14 +460,14 @@ impl Play {
     /// Whether *Start again* would change nothing.
     pub(crate) fn is_at_start(&self) -> bool {
         let state = &self.state;
-        self.scenario().is_some_and(|scenario| scenario.from == state.head.at.0)
-            && (state.playback.playing && state.is_guided() || self.reached_stop().is_some())
-            && state.edits == own_edits(&state.lesson, state.variant)
+        self.scenario().is_some_and(|scenario| scenario.from == state.head().at.0)
+            && (state.playback().playing && state.is_guided() || self.reached_stop().is_some())
+            && state.edits() == own_edits(state.lesson(), state.variant())
     }
 
     fn in_first_story(&self) -> Option<Play> {
         let beginner = Play { mode: Mode::Story, has_checked: false, ..self.clone() };
-        beginner.in_scenario(&self.state.lesson.variants[0].name)
+        beginner.in_scenario(&self.state.lesson().variants[0].name)
     }
 
     /// One of this tab's scenarios, at its start. *Undo* leads back.
@@ -478,19 +476,19 @@ impl Play {
     }
 
     fn restarted(&self, name: &str, settings: Vec<String>) -> Option<Play> {
-        let variant = tab::named(&self.file, &self.state.lesson, name)?;
+        let variant = tab::named(&self.file, self.state.lesson(), name)?;
         let edits = variant.edits.iter().map(|edit| edit.text.clone()).chain(settings).collect();
-        let is_first = variant.name == self.state.lesson.variants[0].name;
+        let is_first = variant.name == self.state.lesson().variants[0].name;
         let mode = if is_first { self.mode.for_new_story() } else { Mode::StoryWithControls };
         let mut before = Play { mode, ..self.clone() };
-        Rc::make_mut(&mut before.state).end_puzzle();
+        before.guide(GuideAction::EndPuzzle);
         before.with_variant(variant, edits, Micros::ZERO).started()
     }
 
     /// Goes to the scenario's first moment, and plays unless that is a stop.
     fn started(&self) -> Option<Play> {
         let own = self.scenario().map(|own| Micros(own.from));
-        let at = own.or_else(|| first_moment(&self.state.show.run))?;
+        let at = own.or_else(|| first_moment(&self.state.show().run))?;
         let play = self.playing(PlaybackAction::Seek(at));
         let stop = play.reached_stop();
         Some(stop.map_or_else(|| play.playing(PlaybackAction::Play), |stop| play.at_stop(stop)))

@@ -2,10 +2,12 @@
 
 use lockscope_cluster::{Act, Caption, RowFault};
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
-use lockscope_lesson::{self as lesson, Lesson, NextLesson};
+use lockscope_lesson as lesson;
+use lockscope_lesson::{Lesson, NextLesson};
 use lockscope_narrate::Tone;
 use lockscope_player::StageBeat;
-use lockscope_state::{Leg, State};
+use lockscope_state::State;
+use lockscope_state::stage::Leg;
 use serde::{Deserialize, Serialize};
 
 use crate::comparison::Comparison;
@@ -169,6 +171,6 @@ impl Stop {
 
     /// Its time, given the state of its run.
     pub fn at(&self, state: &State) -> Micros {
-        state.show.time(self.event)
+        state.show().time(self.event)
     }
 }

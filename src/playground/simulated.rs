@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use lockscope_lesson::{Lesson, PictureKind};
-use lockscope_state::{Destination, Shown, State};
+use lockscope_state::{Destination, State};
 
 use crate::link::Linked;
 use crate::mode::Mode;
@@ -18,7 +18,7 @@ pub struct Simulated {
     pub(crate) state: State,
     pub(crate) file: Rc<Playground>,
     pub(crate) mode: Mode,
-    pub(crate) picture: Option<Shown>,
+
     /// Whether a link has chosen the run and the moment.
     pub is_linked: bool,
 }
@@ -27,13 +27,7 @@ impl Simulated {
     /// A tab's first scenario. `None` if the tab's system has not loaded.
     pub fn of_tab(file: &Rc<Playground>, tab: usize) -> Option<Simulated> {
         let state = open(tab::lesson_of(&file.lesson, tab)?, &Destination::default())?;
-        Some(Simulated {
-            state,
-            file: file.clone(),
-            mode: Mode::Story,
-            picture: None,
-            is_linked: false,
-        })
+        Some(Simulated { state, file: file.clone(), mode: Mode::Story, is_linked: false })
     }
 
     /// Simulates the run that a link describes. `None` if it cannot be opened.
@@ -49,8 +43,8 @@ impl Simulated {
             }
         }
         let state = open(lesson, &linked.place)?;
-        let Linked { mode, picture, .. } = *linked;
-        Some(Simulated { state, file: file.clone(), mode, picture, is_linked: true })
+
+        Some(Simulated { state, file: file.clone(), mode: linked.mode, is_linked: true })
     }
 }
 

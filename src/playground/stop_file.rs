@@ -9,7 +9,7 @@ use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_lesson::{Assertion, Lesson, SourceText, Variant, anchor};
-use lockscope_state::shown_run::simulated;
+use lockscope_state::current_run::shown_run::simulated;
 use serde::Deserialize;
 use toml::Spanned;
 

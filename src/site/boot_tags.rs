@@ -1,7 +1,7 @@
 //! Writes the build's own tags into each page: the release, the preview, and the way to the program.
 
 use lockscope_lesson::quiz::QUIZ;
-use lockscope_state::work_file;
+use lockscope_state::saved_work::work_file;
 use std::collections::BTreeSet;
 
 use lockscope_diagram::{Element, text_tag};

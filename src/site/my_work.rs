@@ -1,7 +1,7 @@
 //! Adds the page that saves a learner's work to a file, and opens such a file.
 
+use lockscope_state::saved_work::work_file::PAGE;
 use lockscope_state::strings::work_file::{ABOUT, MY_WORK};
-use lockscope_state::work_file::PAGE;
 
 use crate::files::Files;
 use crate::pages::tools::program_page;

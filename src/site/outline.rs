@@ -122,7 +122,7 @@ impl Outline {
             has_challenges: !course.challenges_among(&lessons).is_empty(),
         };
         index_page::add(&course, &areas, play.as_ref(), &mut files)?;
-        let playground = play.map(|play| play.state.show.run.compiled.scenario.system.clone());
+        let playground = play.map(|play| play.state.show().run.compiled.scenario.system.clone());
         let layout =
             Layout { course, translated, tools, articles, problems, quizzed, playground, imports };
         Ok(Outline { files, unwritten, lessons, warnings, layout })

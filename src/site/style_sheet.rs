@@ -6,7 +6,7 @@
 //! `home.css` and those of `static/style/playground/` stay apart, because only the start page needs them.
 
 use lockscope_diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
-use lockscope_state::layout::Layout;
+use lockscope_state::page::layout::Layout;
 
 use crate::files::Files;
 

@@ -1,92 +1,28 @@
 //! What the lesson page shows and every change to it, without browser dependencies.
 //!
-//! Start with `model` (the data), `action` (what can happen) and `reducer` (what follows). Most
-//! other files add the methods of one feature to [`State`].
+//! Start with `state` (the parts), `action` (what can happen) and `reducer` (what follows). Each
+//! part has a folder with its data in `mod.rs`, its actions, its texts, and the methods of
+//! [`State`] that change it. The folders `links`, `print`, `problem`, `race` and `sandbox` have no
+//! data in the state, and work with those parts.
 
 pub mod action;
-pub mod address;
-pub mod adversary;
-pub mod announcer;
-pub mod answer;
-mod beats;
-pub mod branches;
-mod call_steps;
-pub mod caption_markup;
-mod cards;
-pub mod client_letters;
-mod comparison;
-mod debate;
-mod deed;
-pub mod drag;
-mod edits;
-pub mod faults;
-mod goal;
-mod hand;
-pub mod help;
-pub mod keyboard;
-pub mod layout;
-pub mod lesson_slides;
-mod line_marks;
-pub mod live_verdict;
-pub mod main_button;
-pub mod model;
-mod moment_cache;
-pub mod number_field;
-mod open_link;
-pub mod other_edition;
-pub mod own_file;
-mod page;
-mod page_state;
-mod picture_choice;
-mod pictures;
-mod playback;
-pub mod playhead;
-mod prediction;
-mod presenter;
-pub mod printed_slides;
+pub mod current_run;
+pub mod links;
+pub mod page;
+pub mod print;
 pub mod problem;
-pub mod progress;
 pub mod race;
-pub mod race_lanes;
 mod reducer;
-pub mod row_menu;
 mod sandbox;
-mod sandbox_example;
-mod saved_document;
-pub mod saved_format;
-pub mod saved_key;
-pub mod saved_store;
 pub mod saved_work;
-pub mod script;
-mod searches;
-mod selection;
-pub mod settings;
-pub mod shown_run;
-mod slide_fit;
-mod slide_text;
-mod stage;
-mod stops;
-mod story;
-mod story_fit;
+pub mod stage;
+mod state;
+pub mod story;
 pub mod strings;
-pub mod sweep;
-pub mod tasks;
-mod threshold;
-pub mod time_scale;
-mod timing;
-mod undo;
-pub mod variables;
-pub mod versions;
-pub mod work_file;
-pub mod workbench_logic;
+pub mod workbench;
 
 pub use action::Action;
+pub use current_run::shown_run::own_edits;
+pub use links::open_link::Destination;
 pub use lockscope_player::MOST_UNDO;
-pub use model::State;
-pub use open_link::Destination;
-pub use page_state::{HiddenDetails, Leg, Puzzle, Shown, TimingView};
-pub use playback::SPEEDS;
-pub use saved_work::Snapshot;
-pub use shown_run::own_edits;
-pub use stage::AHEAD;
-pub use timing::{TimedFault, TimingChange};
+pub use state::State;

@@ -6,7 +6,7 @@ use lockscope_site::Folder;
 use lockscope_site::article::Articles;
 use lockscope_site::files::{Files, read_folder};
 use lockscope_state::State;
-use lockscope_state::address::Route;
+use lockscope_state::links::address::Route;
 
 use crate::support::{Draws, lessons, usual_or_full};
 
@@ -43,8 +43,8 @@ fn every_claim_holds_and_every_link_opens_the_run_of_its_frame() {
             let Route::Lesson { id, place } = Route::parse(&address) else { panic!("{address}") };
             let scenario = article.scenarios.iter().find(|scenario| scenario.id == id).unwrap();
             let state = State::open(scenario.clone(), &place).unwrap();
-            assert_eq!(state.show.run.hash(), trial.run.hash(), "{address}");
-            assert_eq!(state.head.event, place.event, "{address}");
+            assert_eq!(state.show().run.hash(), trial.run.hash(), "{address}");
+            assert_eq!(state.head().event, place.event, "{address}");
         }
     }
 }

@@ -10,11 +10,10 @@ use lockscope_documents as documents;
 use lockscope_documents::{PrintedRun, WIDTH};
 use lockscope_lesson as lesson;
 use lockscope_lesson::{Lesson, anchor, misconception};
-use lockscope_site::pages;
-use lockscope_site::pages::Shell;
 use lockscope_site::pages::first_slide::first_slide;
+use lockscope_site::pages::{self, Shell};
 use lockscope_state::State;
-use lockscope_state::address::Route;
+use lockscope_state::links::address::Route;
 
 use crate::support::lessons;
 
@@ -299,7 +298,7 @@ fn the_teachers_links_open_the_parts_and_questions_that_they_name() {
     for link in links {
         let Route::Lesson { place, .. } = Route::parse(&link) else { panic!("{link}") };
         let state = State::open(small(), &place).expect("it opens");
-        assert_eq!(Some(state.slide().content.id(&state.lesson)), place.part);
+        assert_eq!(Some(state.slide().content.id(state.lesson())), place.part);
     }
 }
 

@@ -17,10 +17,11 @@ use lockscope_lesson as lesson;
 use lockscope_lesson::{Assertion, Lesson};
 use lockscope_narrate::Json;
 use lockscope_state::action::{EditAction, PlaybackAction, WorkAction};
-use lockscope_state::address::Route;
-use lockscope_state::saved_store::SavedStore;
-use lockscope_state::saved_work::SavedWork;
-use lockscope_state::{Action, State, saved_format};
+use lockscope_state::links::address::Route;
+use lockscope_state::saved_work::format as saved_format;
+use lockscope_state::saved_work::lesson_work::SavedWork;
+use lockscope_state::saved_work::store::SavedStore;
+use lockscope_state::{Action, State};
 
 use crate::support::storage::Browser;
 use crate::support::{Draws, RELEASED, busy, lines, race, random_edit, replay_hint};
@@ -504,8 +505,12 @@ fn links_open_with_what_can_be_followed() {
                 panic!("the link of `{text}` leads nowhere")
             };
             let again = State::open(lesson.clone(), &place).expect("it opened before");
-            assert_eq!((&again.edits, &again.notices.notes), (&state.edits, &Vec::new()), "{text}");
-            assert_eq!(again.show.run.hash(), state.show.run.hash(), "{text}");
+            assert_eq!(
+                (again.edits(), again.page.link_notes()),
+                (state.edits(), &[][..]),
+                "{text}"
+            );
+            assert_eq!(again.show().run.hash(), state.show().run.hash(), "{text}");
         }
     });
 }
@@ -534,7 +539,8 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
     let state = open()
         .after(Action::Edit(EditAction::Defend(0)))
         .after(Action::Edit(EditAction::Add("at 5s crash client-b".into())));
-    let renamed = state.after(Action::Work(WorkAction::Rename(state.work.branch, "mine é".into())));
+    let renamed =
+        state.after(Action::Work(WorkAction::Rename(state.work.branch(), "mine é".into())));
     let kept = [open(), renamed.clone(), renamed.after(Action::Edit(EditAction::Undo))]
         .map(|s| s.to_keep(1));
     let text = |kept: &SavedWork| {

@@ -13,7 +13,7 @@ use lockscope_site::Folder;
 use lockscope_site::pages::html;
 use lockscope_site::quiz::Bank;
 use lockscope_state::action::{AnswerAction, StoryAction};
-use lockscope_state::script::Content;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, Destination, State};
 use serde_json::{Value, json};
 
@@ -82,8 +82,8 @@ fn round_of(bank: &Value, instances: &[&Value]) -> Lesson {
 fn plays_to(state: State, content: Content) -> State {
     assert!(state.is_travelling(), "{content:?}");
     let arrived = state.after(Action::Story(StoryAction::Next));
-    assert_eq!((arrived.slide().content, arrived.slide().event), (content, arrived.head.event));
-    assert!(arrived.shows_slide() && arrived.head.event.is_some());
+    assert_eq!((arrived.slide().content, arrived.slide().event), (content, arrived.head().event));
+    assert!(arrived.shows_slide() && arrived.head().event.is_some());
     arrived
 }
 
@@ -163,7 +163,7 @@ fn the_quiz_cannot_be_guessed_and_the_page_plays_to_the_builds_answers() {
                 state.after(Action::Story(StoryAction::Next)),
                 Content::Question(question),
             );
-            let mut answers = state.lesson.predictions[question].answers.iter();
+            let mut answers = state.lesson().predictions[question].answers.iter();
             let right =
                 answers.position(|answer| answer.misconception.is_none()).expect("an answer");
             state = plays_to(

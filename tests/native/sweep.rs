@@ -6,8 +6,8 @@ use lockscope_diagram::{Element, chart};
 use lockscope_lesson::{Lesson, parse};
 use lockscope_narrate::sweep::{against_limits, fill_in, quantity};
 use lockscope_state::action::EditAction;
-use lockscope_state::model::Number;
-use lockscope_state::sweep::{SweepForm, Varied};
+use lockscope_state::current_run::Number;
+use lockscope_state::workbench::sweep::{SweepForm, Varied};
 use lockscope_state::{Action, Destination, State};
 use lockscope_sweep::{Axis, FIGURES, Figure, Line, ONE, Plan, Results, Unit};
 
@@ -227,7 +227,7 @@ fn every_choice_of_the_workbench_gives_a_sweep_that_can_run() {
         for (varied, label) in state.variables() {
             let form = state.sweep_form(varied);
             let sweep = state.own_sweep(&form).expect(&label);
-            let planned = state.lesson.plan(&sweep, 0);
+            let planned = state.lesson().plan(&sweep, 0);
             assert!(planned.is_ok(), "{id}: {planned:?}");
         }
     }

@@ -2,10 +2,10 @@
 
 use lockscope_diagram::{Element, still_svg, uncovered};
 use lockscope_lesson::Lesson;
-use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
-use lockscope_state::model::View;
-use lockscope_state::race::OpenRace;
-use lockscope_state::script::Content;
+use lockscope_state::action::{PlaybackAction, StageAction};
+use lockscope_state::race::open_race::OpenRace;
+use lockscope_state::stage::View;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, Destination, State};
 
 use super::opening::Opening;
@@ -22,7 +22,7 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
     let state = State::open(lesson.clone(), &place).ok();
     let state = state.filter(|_| !OpenRace::is_meant(lesson, &place))?;
     let has_intro =
-        state.story.script.position(Content::Intro).is_none() && lesson.report.is_none();
+        state.story.script().position(Content::Intro).is_none() && lesson.report.is_none();
     let (hook, part) = match state.slide().content {
         Content::Part(beat) => (None, &lesson.beats[beat].blocks[..]),
         _ => (Some(lesson.hook.as_str()), &[][..]),
@@ -40,10 +40,10 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
 /// picture, or the whole run if that picture is empty or is the cluster.
 pub fn preview_svg(lesson: &Lesson) -> Option<String> {
     let mut state = State::open(lesson.clone(), &Destination::default()).ok()?;
-    if state.head.event.is_none() || state.cluster().is_some() {
+    if state.head().event.is_none() || state.cluster().is_some() {
         state = state.after(Action::Playback(PlaybackAction::End));
         // A crowd has no diagram while the cluster is in front.
-        state = state.after(Action::Select(SelectAction::View(View::Diagram)));
+        state = state.after(Action::Stage(StageAction::Front(View::Diagram)));
     }
     let picture = picture(&state, PREVIEW);
     let (_, drawn) = picture.attributes.iter().find(|(name, _)| *name == "height")?;
@@ -56,7 +56,7 @@ pub fn preview_svg(lesson: &Lesson) -> Option<String> {
 }
 
 fn picture(state: &State, (width, height): (i32, i32)) -> Element {
-    let sized = state.after(Action::Page(PageAction::Resize { width, height }));
-    let at = sized.head.event.map(|_| sized.head.at);
-    uncovered(&sized.show.run, &sized.show.picture, at, &sized.pending_events())
+    let sized = state.after(Action::Stage(StageAction::Resize { width, height }));
+    let at = sized.head().event.map(|_| sized.head().at);
+    uncovered(&sized.show().run, &sized.show().picture, at, &sized.pending_events())
 }

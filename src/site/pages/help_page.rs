@@ -3,7 +3,8 @@
 use lockscope_core::run::{Run, Scenario, compile};
 use lockscope_core::systems::Registry;
 use lockscope_diagram::{Element, StoryLayout, layout_story, tag, text_tag, uncovered};
-use lockscope_state::{help, strings};
+use lockscope_state::page::help;
+use lockscope_state::strings;
 
 use super::static_page::{Shell, page};
 

@@ -2,7 +2,7 @@
 //! `static/matching.js` searches it.
 
 use lockscope_lesson::{Block, Lesson};
-use lockscope_state::script::Content;
+use lockscope_state::story::script::Content;
 use lockscope_state::strings::work_file::MY_WORK;
 use serde::Serialize;
 

@@ -4,7 +4,7 @@
 
 use lockscope_cluster::Options;
 use lockscope_diagram::{Element, leave_only_names, tag, uncovered};
-use lockscope_state::action::PageAction;
+use lockscope_state::action::{GuideAction, StageAction};
 use lockscope_state::{Action, State};
 
 /// The diagram's box beside the cluster on a laptop. Other windows scale the still picture.
@@ -40,7 +40,7 @@ impl StillFrame {
 
 /// The pictures of a state. The style sheet leaves only the one in front where both do not fit.
 pub fn still_pictures(state: &State, options: &Options) -> Element {
-    let (cluster, moment) = (state.show.cluster(), state.head.moment());
+    let (cluster, moment) = (state.show().cluster(), state.head().moment());
     let (has_both, has_cluster_in_front) = (state.shows_both_pictures(), state.cluster().is_some());
     // The row keeps the room of the tabs, which need the program.
     let mut parts = vec![tag("div", "picture-row", [])];
@@ -59,13 +59,12 @@ pub fn still_pictures(state: &State, options: &Options) -> Element {
 }
 
 fn still_diagram(state: &State, is_beside_cluster: bool) -> Element {
-    let resize = PageAction::Resize { width: DIAGRAM_WIDTH, height: DIAGRAM_HEIGHT };
-    let mut sized = state.after(Action::Page(resize));
-    sized.mark_stop();
-    let mut picture = (*sized.show.picture).clone();
+    let resize = StageAction::Resize { width: DIAGRAM_WIDTH, height: DIAGRAM_HEIGHT };
+    let sized = state.after(Action::Stage(resize)).after(Action::Guide(GuideAction::MarkStop));
+    let mut picture = (*sized.show().picture).clone();
     if is_beside_cluster {
         leave_only_names(&mut picture);
     }
-    let at = sized.head.event.map(|_| sized.head.at);
-    uncovered(&sized.show.run, &picture, at, &sized.pending_events())
+    let at = sized.head().event.map(|_| sized.head().at);
+    uncovered(&sized.show().run, &picture, at, &sized.pending_events())
 }

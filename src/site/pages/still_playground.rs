@@ -50,7 +50,7 @@ fn still(play: &Play, has_next: bool) -> StillFrame {
         options: Vec::from_iter(
             play.offers_switch().then(|| markup::switch(play).with("disabled", "")),
         ),
-        steps: state.show.cluster().steps(state.head.moment(), &options),
+        steps: state.show().cluster().steps(state.head().moment(), &options),
         pictures,
     }
 }

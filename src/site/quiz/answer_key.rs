@@ -7,8 +7,8 @@ use lockscope_core::run::Run;
 use lockscope_documents::questions::decided;
 use lockscope_lesson::quiz::QUIZ;
 use lockscope_lesson::{Lesson, mistaken_belief};
-use lockscope_state::saved_key::{Origin, SavedKey};
-use lockscope_state::script::Content;
+use lockscope_state::saved_work::key::{Origin, SavedKey};
+use lockscope_state::story::script::Content;
 use serde::Serialize;
 
 use super::bank::Bank;

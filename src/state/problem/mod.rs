@@ -3,6 +3,8 @@
 mod link;
 mod packed;
 mod stage;
+pub mod strings;
+pub mod variables;
 
 pub use link::ProblemLink;
 pub use packed::{PackedProblem, page_id};

@@ -1,7 +1,5 @@
 //! Puts a run of the learner's programs on the stage, and finds each client's line in it.
 
-use std::rc::Rc;
-
 use lockscope_core::run::NodeKind;
 use lockscope_editor::{LineMark, MarkKind};
 use lockscope_lesson::{Lesson, PictureKind, SourceText};
@@ -28,7 +26,7 @@ pub fn stage_of(problem: &Problem, programs: &[String], run: Option<&ShownRun>) 
     });
     let mut state = judged.or_else(|| open(lesson))?;
     if let Some(run) = run {
-        Rc::make_mut(&mut state.show).page.missed_goal.clone_from(&run.result);
+        state.stage.set_missed_goal(run.result.clone());
         state.play_from_first_fault();
     }
     Some(state)
@@ -36,10 +34,10 @@ pub fn stage_of(problem: &Problem, programs: &[String], run: Option<&ShownRun>) 
 
 /// Marks the line of each living client at the playhead.
 pub fn client_marks(problem: &Problem, state: &State) -> Vec<RoleMark> {
-    let (names, world) = (state.show.run.names(), state.show.world(state.head));
+    let (names, world) = (state.show().run.names(), state.show().world(state.head()));
     let mark = |client| {
         let line = world.source_line(client, 0).filter(|_| !world.is_down(client))?.1;
-        let label = state.show.cluster().name(client);
+        let label = state.show().cluster().name(client);
         let role = problem.role_of(&names.node(client).id)?;
         Some(RoleMark { role, mark: LineMark { line, kind: MarkKind::Client, label } })
     };

@@ -10,10 +10,10 @@ use lockscope_core::sim::Micros;
 use lockscope_diagram::{Mark, Shape, mark_hue};
 use lockscope_narrate as narrate;
 use lockscope_state::action::{DragAction, PlaybackAction};
-use lockscope_state::model::Number;
-use lockscope_state::progress::{Progress, time_at, y_at};
-use lockscope_state::shown_run::ShownRun;
-use lockscope_state::time_scale::percent;
+use lockscope_state::current_run::Number;
+use lockscope_state::current_run::shown_run::ShownRun;
+use lockscope_state::stage::progress::{Progress, time_at, y_at};
+use lockscope_state::stage::time_scale::percent;
 use lockscope_state::{Action, State};
 use web_sys::{Element, HtmlElement};
 use yew::{
@@ -162,9 +162,9 @@ pub fn use_frame_time(state: &State, animation: &Shared<Animation>) -> Micros {
     });
     // Ignore a frame from before the last jump, and never draw past the next event.
     let (jumps, at) = *frame;
-    let next = state.show.time(state.head.event.map_or(0, |event| event + 1));
-    let is_current = state.playback.playing && jumps == state.playback.jumps;
-    if is_current { at.min(next).max(state.head.at) } else { state.head.at }
+    let next = state.show().time(state.head().event.map_or(0, |event| event + 1));
+    let is_current = state.playback().playing && jumps == state.playback().jumps;
+    if is_current { at.min(next).max(state.head().at) } else { state.head().at }
 }
 
 impl Animation {
@@ -172,7 +172,7 @@ impl Animation {
     pub fn new(nodes: Nodes, to: Dispatcher, state: Shared<State>) -> Rc<Animation> {
         let inner = Inner {
             state: state.clone(),
-            flights: flights(&state.show),
+            flights: flights(state.show()),
             progress: Progress::new(&state),
             pull: None,
         };
@@ -199,12 +199,12 @@ impl Animation {
         self.side.put(state);
         let mut inner = self.inner.borrow_mut();
         let before = std::mem::replace(&mut inner.state, state.clone());
-        if !Rc::ptr_eq(&before.show.picture, &state.show.picture) {
-            inner.flights = flights(&state.show);
+        if !Rc::ptr_eq(&before.show().picture, &state.show().picture) {
+            inner.flights = flights(state.show());
         }
-        let way = |s: &State| (s.playback.playing, s.playback.jumps, s.is_travelling());
+        let way = |s: &State| (s.playback().playing, s.playback().jumps, s.is_travelling());
         let mut progress = Progress::with_stop(state, stop);
-        let is_same_run = Rc::ptr_eq(&before.show.run, &state.show.run);
+        let is_same_run = Rc::ptr_eq(&before.show().run, &state.show().run);
         // Stopping settles on the last event, because the state's playhead stands there. The
         // cluster's countdowns would jump back, so there the playhead moves up to the last frame.
         let is_stop = way(&before).0 && !way(state).0 && way(&before).1 == way(state).1;
@@ -213,10 +213,10 @@ impl Animation {
                 .dispatch(Action::Playback(PlaybackAction::Seek(Micros(inner.progress.at as u64))));
         }
         // A change between two events, such as a switch, must not send the clock back to the last one.
-        if way(&before).0 && state.playback.playing && before.head.at == state.head.at {
+        if way(&before).0 && state.playback().playing && before.head().at == state.head().at {
             progress.at = progress.at.max(inner.progress.at);
         }
-        if !state.playback.playing
+        if !state.playback().playing
             || !is_same_run
             || way(&before) != way(state)
             || progress.halt != inner.progress.halt
@@ -225,7 +225,7 @@ impl Animation {
             self.frames.restart();
         }
         self.draw(&inner);
-        self.frames.want(state.playback.playing && in_sight || inner.pull.is_some_and(|p| p.due));
+        self.frames.want(state.playback().playing && in_sight || inner.pull.is_some_and(|p| p.due));
     }
 
     fn frame(&self, millis: f64) {
@@ -237,7 +237,7 @@ impl Animation {
             return;
         }
         let state = inner.state.clone();
-        if !state.playback.playing {
+        if !state.playback().playing {
             return;
         }
         let action = inner.progress.advance(&state, millis, browser::reduced_motion());
@@ -248,7 +248,7 @@ impl Animation {
         let at = Micros(inner.progress.at as u64);
         // Release the borrow: the action triggers a render, which may re-enter this animation.
         drop(inner);
-        self.on_frame.borrow().emit((state.playback.jumps, at));
+        self.on_frame.borrow().emit((state.playback().jumps, at));
         self.side.frame(action.is_some());
         if let Some(action) = action {
             self.to.dispatch(Action::Playback(action));
@@ -275,7 +275,7 @@ impl Animation {
             // Use the playhead's drawn position.
             DragTarget::Now => {
                 let inner = self.inner.borrow();
-                y_at(&inner.state.show.picture, inner.progress.at) as i32
+                y_at(&inner.state.show().picture, inner.progress.at) as i32
             }
             DragTarget::Edge(_) => y,
         };
@@ -340,7 +340,7 @@ impl Animation {
         (pull.moved, pull.due) = (true, false);
         // Scroll automatically near the viewport's edge.
         let area = scroll.get_bounding_client_rect();
-        let head = self.nodes.viewport.to_screen(inner.state.show.picture.header_height);
+        let head = self.nodes.viewport.to_screen(inner.state.show().picture.header_height);
         let (top, bottom) = (area.top() as i32 + head, area.bottom() as i32);
         let by = (pull.client - bottom + CLOSE).max(0) - (top + CLOSE - pull.client).max(0);
         if by != 0 {
@@ -356,7 +356,7 @@ impl Animation {
         }
         match pull.held {
             DragTarget::Now => {
-                let at = Micros(time_at(&inner.state.show.picture, f64::from(y)) as u64);
+                let at = Micros(time_at(&inner.state.show().picture, f64::from(y)) as u64);
                 [Some(Action::Playback(PlaybackAction::Seek(at))), None]
             }
             DragTarget::Edge(number) => [
@@ -367,12 +367,12 @@ impl Animation {
     }
 
     fn draw(&self, inner: &Inner) {
-        let show = &inner.state.show;
+        let show = inner.state.show();
         let picture = &show.picture;
         // Without motion, the diagram grows event by event.
-        let is_stepwise = inner.state.playback.playing && browser::reduced_motion();
-        let at = if is_stepwise { inner.state.head.at.0 as f64 } else { inner.progress.at };
-        let covered = inner.state.covered_from().filter(|_| !inner.state.playback.playing);
+        let is_stepwise = inner.state.playback().playing && browser::reduced_motion();
+        let at = if is_stepwise { inner.state.head().at.0 as f64 } else { inner.progress.at };
+        let covered = inner.state.covered_from().filter(|_| !inner.state.playback().playing);
         let y = covered.map_or_else(|| y_at(picture, at), f64::from);
         let from_top = y - f64::from(picture.header_height);
         if let Some(clip) = self.nodes.clip.cast::<Element>() {
@@ -386,7 +386,7 @@ impl Animation {
                 plate.set_attribute("style", &format!("top:calc({}*var(--px))", pixels(from_top)));
         }
         // Round during playback, because the last digits would only flicker.
-        let grain = if inner.state.playback.playing { 10_000 } else { 1 };
+        let grain = if inner.state.playback().playing { 10_000 } else { 1 };
         let moment = narrate::moment(Micros(inner.progress.at as u64 / grain * grain));
         for node in [&self.nodes.label, &self.nodes.clock] {
             if let Some(node) = node.cast::<Element>() {
@@ -396,7 +396,7 @@ impl Animation {
         self.draw_timeline(&inner.state, Micros(inner.progress.at as u64));
         if let Some(haste) = self.nodes.haste.cast::<Element>() {
             let is_timed = inner.state.stage_beat().is_some_and(|beat| beat.millis.is_some());
-            let runs = !is_timed && inner.state.playback.playing && inner.state.takes_presses();
+            let runs = !is_timed && inner.state.playback().playing && inner.state.takes_presses();
             let times =
                 runs.then(|| show.cluster().tempo().fast_forward(Micros(at as u64))).flatten();
             let times = times.map_or_else(String::new, |times| format!("{times}×"));
@@ -411,7 +411,7 @@ impl Animation {
             let _ = thumb.set_attribute("style", &format!("left:{}", percent(now, end)));
         }
         if let Some(pauses) = self.nodes.pauses.cast::<Element>() {
-            let unseen = percent(end.since(now.max(state.playback.seen)), end);
+            let unseen = percent(end.since(now.max(state.playback().seen)), end);
             let _ = pauses.set_attribute("style", &format!("clip-path:inset(0 {unseen} 0 0)"));
         }
     }
@@ -444,7 +444,7 @@ impl Animation {
 
     /// Scrolls the diagram's container to keep the playhead visible.
     fn follow(&self, inner: &Inner) {
-        let y = y_at(&inner.state.show.picture, inner.progress.at) as i32;
+        let y = y_at(&inner.state.show().picture, inner.progress.at) as i32;
         let viewport = &self.nodes.viewport;
         if let Some(scroll) = self.nodes.scroll.cast() {
             viewport.scroll_to(&scroll, viewport.offset_for_playhead(&inner.state, y));

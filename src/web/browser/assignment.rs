@@ -4,7 +4,7 @@
 //! it outlasts a reload or a new tab without any storage.
 
 use lockscope_homework::{Assignment, PAGE};
-use lockscope_state::main_button::ASSIGNMENT_ROUTE;
+use lockscope_state::story::main_button::ASSIGNMENT_ROUTE;
 
 use super::dom::window;
 use super::site;

@@ -1,7 +1,7 @@
 //! What the device reports: its clock, its kind of keyboard and media queries.
 
-use lockscope_state::layout::Layout;
-use lockscope_state::settings::Motion;
+use lockscope_state::page::layout::Layout;
+use lockscope_state::page::settings::MOTION;
 use web_sys::MediaQueryList;
 use yew::{hook, use_effect_with, use_state_eq};
 
@@ -34,7 +34,7 @@ pub fn reduced_motion() -> bool {
         /// Each frame asks. The browser keeps the answer up to date.
         static WISH: Option<MediaQueryList> = media("(prefers-reduced-motion: reduce)");
     }
-    settings().motion == Motion::Reduced
+    settings().get(&MOTION) == "reduced"
         || WISH.with(|wish| wish.as_ref().is_some_and(MediaQueryList::matches))
 }
 

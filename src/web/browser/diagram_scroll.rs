@@ -3,7 +3,8 @@
 use std::cell::Cell;
 
 use lockscope_diagram::{Area, Point};
-use lockscope_state::{AHEAD, State};
+use lockscope_state::State;
+use lockscope_state::stage::AHEAD;
 use web_sys::Element;
 
 /// The room beside the news, in the picture's pixels.
@@ -64,17 +65,17 @@ impl Viewport {
             return now;
         }
         let Some(news) = news else { return Point::default() };
-        let (stage, picture) = (&state.stage, &state.show.picture);
+        let (stage, picture) = (state.stage.size(), &state.show().picture);
         let beside = ((stage.width - (news.right - news.left)) / 2).clamp(0, BESIDE);
         let x = now.x.max(news.right + beside - stage.width).min(news.left - beside);
         // The selection bar covers the foot of the stage.
-        let covered = state.shows_tools() && state.selection.chosen.is_some();
+        let covered = state.shows_tools() && state.workbench.selection().chosen.is_some();
         let height = if covered { stage.height * 2 / 3 } else { stage.height };
         let least = state.least_offset(news, height);
         let most = news.top - state.covered_by_header(least);
         // Playing never scrolls back. In the workbench, marks stay under the pointer if they can.
         let stays =
-            state.playback.playing || state.shows_full_picture() && !state.playback.elsewhere;
+            state.playback().playing || state.shows_full_picture() && !state.playback().elsewhere;
         let y = if stays && (least..=most).contains(&now.y) {
             now.y
         } else if stays {
@@ -88,7 +89,7 @@ impl Viewport {
     /// The offset that keeps a playhead at height `y` in sight while it moves down.
     pub fn offset_for_playhead(&self, state: &State, y: i32) -> Point {
         let now = self.offset.get();
-        Point { y: now.y.max(y + AHEAD - state.stage.height), ..now }
+        Point { y: now.y.max(y + AHEAD - state.stage.size().height), ..now }
     }
 }
 

@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
 
-use lockscope_state::action::PageAction;
-use lockscope_state::{Action, Shown, State, TimingChange, strings};
+use lockscope_state::action::{PageAction, WorkbenchAction};
+use lockscope_state::{Action, State, strings};
 use yew::html::ImplicitClone;
 use yew::prelude::*;
 
@@ -15,17 +15,6 @@ pub type Reducer = fn(&State, Action) -> State;
 thread_local! {
     /// `None` until the workbench's chunk has loaded.
     pub static FULL_REDUCER: Cell<Option<Reducer>> = const { Cell::new(None) };
-}
-
-/// A message from a view to the reducer. It wraps [`Action`], because new variants there would
-/// break the released API.
-pub enum Message {
-    Action(Action),
-    /// Whether the sequence diagram is now hidden (`true`) or shown beside the cluster.
-    DiagramHidden(bool),
-    /// A press on one of the tabs above the pictures.
-    Picture(Shown),
-    Timing(TimingChange),
 }
 
 /// The state, wrapped for Yew's reducer.
@@ -39,7 +28,7 @@ struct PageStore {
 impl PageStore {
     fn after(&self, action: Action) -> PageStore {
         let (mut state, mut waiting) = (self.state.clone(), self.waiting.clone());
-        let load_ended = matches!(action, Action::Page(PageAction::WorkbenchLoadEnded));
+        let load_ended = matches!(action, Action::Workbench(WorkbenchAction::LoadEnded));
         if let Some(after) = FULL_REDUCER.get() {
             waiting.extend((!load_ended).then_some(action));
             for action in waiting.drain(..) {
@@ -61,33 +50,27 @@ impl PageStore {
 }
 
 impl Reducible for PageStore {
-    type Action = Message;
+    type Action = Action;
 
-    fn reduce(self: Rc<Self>, message: Message) -> Rc<Self> {
-        let state = match message {
-            Message::Action(action) => return Rc::new(self.after(action)),
-            Message::DiagramHidden(is_hidden) => self.state.with_diagram_hidden(is_hidden),
-            Message::Picture(choice) => self.state.with_picture(choice),
-            Message::Timing(change) => self.state.with_timing(change),
-        };
-        Rc::new(PageStore { state: Rc::new(state), waiting: self.waiting.clone() })
+    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        Rc::new(self.after(action))
     }
 }
 
 /// Sends actions to the reducer.
 #[derive(Clone, PartialEq)]
-pub struct Dispatcher(pub Callback<Message>);
+pub struct Dispatcher(pub Callback<Action>);
 
 impl ImplicitClone for Dispatcher {}
 
 impl Dispatcher {
     pub fn dispatch(&self, action: Action) {
-        self.0.emit(Message::Action(action));
+        self.0.emit(action);
     }
 
     /// A callback that dispatches this action.
     pub fn doing(&self, action: Action) -> Callback<()> {
-        self.0.reform(move |()| Message::Action(action.clone()))
+        self.0.reform(move |()| action.clone())
     }
 }
 
@@ -95,7 +78,7 @@ impl Dispatcher {
 #[hook]
 pub fn use_page(opened: &Shared<State>) -> (StateProps, usize) {
     let store = use_reducer(|| PageStore { state: opened.0.clone(), waiting: Vec::new() });
-    let to = use_callback(store.dispatcher(), |message, store| store.dispatch(message));
+    let to = use_callback(store.dispatcher(), |action, store| store.dispatch(action));
     (StateProps { state: Shared(store.state.clone()), to: Dispatcher(to) }, store.waiting.len())
 }
 

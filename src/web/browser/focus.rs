@@ -1,6 +1,6 @@
 //! Moves the keyboard focus, and decides which element receives a key.
 
-use lockscope_state::layout::Layout;
+use lockscope_state::page::layout::Layout;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, FocusOptions, HtmlElement, KeyboardEvent};
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use lockscope_state::action::PageAction;
-use lockscope_state::announcer::{Announcer, DueAnnouncement};
+use lockscope_state::page::announcer::{Announcer, DueAnnouncement};
 use lockscope_state::{Action, State};
 use web_sys::Element;
 use yew::NodeRef;
@@ -35,19 +35,19 @@ impl LiveRegion {
 
     /// Queues the state's new announcement, if any. Called after every render.
     pub fn hear(self: &Rc<Self>, state: &Shared<State>, to: &Dispatcher) {
-        let (number, announcement) = &state.notices.spoken;
+        let (number, announcement) = &state.page.spoken();
         let before = self.heard.replace((*number, Some(state.clone()))).0;
         if before == *number {
             return;
         }
-        if state.notices.notice.is_some() {
+        if state.page.notice().is_some() {
             let to = to.clone();
             let over = pending::after("notice", NOTICE, move || {
                 to.dispatch(Action::Page(PageAction::HideNotice))
             });
             *self.notice.borrow_mut() = Some(over);
         }
-        let verbosity = browser::settings().verbosity;
+        let verbosity = browser::settings().verbosity();
         self.announcer.borrow_mut().announce(browser::now(), verbosity, announcement.clone());
         self.turn();
     }

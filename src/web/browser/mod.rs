@@ -55,5 +55,5 @@ pub use location::{
 };
 pub use measure::{use_box, use_width};
 pub use page_scroll::{center_line_soon, reveal, reveal_log_entry, use_reveal};
-pub use preferences::{change_settings, forgets, is_done, load_settings, mark_done, settings};
+pub use preferences::{change_setting, forgets, is_done, load_settings, mark_done, settings};
 pub use transfer::{copy, print, save};

@@ -1,6 +1,6 @@
 //! Scrolls parts of the page into view. `diagram_scroll` scrolls inside the diagram.
 
-use lockscope_state::layout::Layout;
+use lockscope_state::page::layout::Layout;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::{hook, use_effect_with, use_mut_ref};

@@ -29,7 +29,7 @@ impl PanelFeed {
             return;
         }
         self.latest.replace(state.clone());
-        self.waits.set(state.playback.playing.then(|| self.waits.get().unwrap_or(0)));
+        self.waits.set(state.playback().playing.then(|| self.waits.get().unwrap_or(0)));
     }
 
     /// Handles one frame. `busy` means that playback reached an event in this frame.

@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use lockscope_state::settings::{NamedValues, PageSettings};
+use lockscope_state::page::settings::{ALL, PageSettings, Setting, THEME};
 
 use super::dom::document;
 use super::location::asked;
@@ -28,25 +28,18 @@ pub fn load_settings() {
     let kept =
         stored(SETTINGS_KEY).map_or_else(PageSettings::default, |line| PageSettings::parse(&line));
     SETTINGS.set(kept);
-    let asked = asked("theme").and_then(|word| NamedValues::of(&word));
-    mark("data-theme", asked.unwrap_or(kept.theme).word());
-    mark("data-motion", kept.motion.word());
+    let shown = asked(THEME.key).map_or(kept, |word| kept.with(THEME.key, &word));
+    ALL.iter().for_each(|setting| mark(setting, shown));
 }
 
-/// Applies new settings, and stores them if the browser allows it.
-pub fn change_settings(settings: PageSettings) {
-    let before = SETTINGS.replace(settings);
-    if before.theme != settings.theme {
-        mark("data-theme", settings.theme.word());
-    }
-    mark("data-motion", settings.motion.word());
+/// Applies a new value, and stores it if the browser allows that.
+pub fn change_setting(setting: &Setting, word: &str) {
+    let settings = SETTINGS.get().with(setting.key, word);
+    SETTINGS.set(settings);
+    mark(setting, settings);
     // Another tab may have changed other settings since this one has loaded them.
-    let (old, new) = (before.line(), settings.line());
-    let changed = new.split(' ').filter(|word| old.split(' ').all(|other| other != *word));
-    let kept = stored(SETTINGS_KEY).map_or(before, |line| PageSettings::parse(&line));
-    // Of two words for one setting, the later wins.
-    let line = changed.fold(kept.line(), |line, word| format!("{line} {word}"));
-    store(SETTINGS_KEY, &PageSettings::parse(&line).line());
+    let kept = stored(SETTINGS_KEY).map_or(settings, |line| PageSettings::parse(&line));
+    store(SETTINGS_KEY, &kept.with(setting.key, word).line());
 }
 
 /// Whether the browser refused to store a value, because storage is blocked or full.
@@ -55,9 +48,9 @@ pub fn forgets() -> bool {
 }
 
 /// Sets an attribute on the root element for the style sheet.
-fn mark(name: &str, word: &str) {
+fn mark(setting: &Setting, settings: PageSettings) {
     if let Some(root) = document().and_then(|d| d.document_element()) {
-        let _ = root.set_attribute(name, word);
+        let _ = root.set_attribute(&format!("data-{}", setting.key), settings.get(setting));
     }
 }
 

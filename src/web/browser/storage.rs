@@ -14,11 +14,11 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use lockscope_state::action::WorkAction;
-use lockscope_state::other_edition::EditionBranch;
-use lockscope_state::saved_store::{
+use lockscope_state::saved_work::other_edition::EditionBranch;
+use lockscope_state::saved_work::store::{
     KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
-use lockscope_state::work_file::{self, Opened};
+use lockscope_state::saved_work::work_file::{self, Opened};
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::{Callback, hook, use_effect_with};
@@ -196,8 +196,8 @@ fn flush() {
 #[hook]
 pub fn use_store(state: &Shared<State>, to: &Dispatcher, with_saving: WithSaving) {
     let (now, sender) = (state.clone(), to.clone());
-    let rests = !state.playback.playing && state.editing.drag.is_none();
-    use_effect_with((rests, state.work.keeps), move |&(rests, keeps)| {
+    let rests = !state.playback().playing && state.current.editing().drag.is_none();
+    use_effect_with((rests, state.work.keeps()), move |&(rests, keeps)| {
         if keeps > 0 {
             let write = Callback::from(move |saving: &Saving| (saving.write)(&now, &sender));
             let write = Callback::from(move |()| with_saving(write.clone()));

@@ -32,18 +32,16 @@ fn hands_key(lesson: &Lesson) -> String {
 
 /// Stores the hands. They end with the tab, so that the next class starts with empty fields.
 pub fn keep_hands(state: &State) {
-    let counts = state.answers.hands.iter().flatten().flatten();
+    let counts = state.story.answers().hands.iter().flatten().flatten();
     let fields: Vec<String> =
         counts.map(|count| count.map(|n| n.to_string()).unwrap_or_default()).collect();
-    store(&hands_key(&state.lesson), &fields.join(","));
+    store(&hands_key(state.lesson()), &fields.join(","));
 }
 
 /// Restores what [`keep_hands`] has stored.
-pub fn recall_hands(state: &mut State) {
-    let text = stored(&hands_key(&state.lesson));
-    for (count, field) in state.answers.hands.iter_mut().flatten().flatten().zip(text.split(',')) {
-        *count = field.parse().ok();
-    }
+pub fn recall_hands(state: State) -> State {
+    let text = stored(&hands_key(state.lesson()));
+    state.with_hands(text.split(',').map(|field| field.parse().ok()))
 }
 
 const OWN_ANSWERS_KEY: &str = "lockscope.own-answers";

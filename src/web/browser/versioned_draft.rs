@@ -13,8 +13,8 @@
 
 use lockscope_problem::Problem;
 use lockscope_state::problem::{ProblemLink, page_id};
-use lockscope_state::versions::{Status, Version, Versions};
-use lockscope_state::work_file;
+use lockscope_state::saved_work::versions::{Status, Version, Versions};
+use lockscope_state::saved_work::work_file;
 
 use super::device::now;
 use super::drafts::{draft, is_from_elsewhere, is_overtaken, keep_draft, stored_draft};

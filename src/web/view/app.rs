@@ -7,16 +7,14 @@
 //! assignment is known, and its sweepers for the first program. Exercises run in the page itself.
 //! A task's page has its assignment in the address's query, because a lesson rewrites the fragment.
 
-use std::rc::Rc;
-
 use lockscope_cluster::load_story_terms;
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_playground::Linked;
-use lockscope_state::address::Route;
-use lockscope_state::own_file::{OwnFile, packed_lesson};
-use lockscope_state::race::OpenRace;
-use lockscope_state::{Destination, Shown, State, strings};
+use lockscope_state::current_run::own_file::{OwnFile, packed_lesson};
+use lockscope_state::links::address::Route;
+use lockscope_state::race::open_race::OpenRace;
+use lockscope_state::{Destination, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -226,12 +224,9 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let title = lesson.title.clone();
     let needs_workbench = place.needs_workbench() || id == SANDBOX;
     let open = if needs_workbench { chunk().await?.open } else { State::open_without_workbench };
-    let mut state =
+    let state =
         open(lesson, place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
-    state.own_file = file.map(Rc::new);
-    if let Some(picture) = Shown::in_route(&site::route()) {
-        state = state.with_picture(picture);
-    }
+    let state = state.with_own_file(file);
     let story = story_chunk::load().await;
     // A failed download is tried again when there is something to save.
     if storage::has_work() {

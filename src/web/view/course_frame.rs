@@ -1,7 +1,7 @@
 //! The HTML that puts a lesson or a stage into a course page.
 
 use lockscope_diagram::escape;
-use lockscope_state::address::is_local;
+use lockscope_state::links::address::is_local;
 use lockscope_state::strings;
 
 use crate::browser::site::url_of;

@@ -11,7 +11,7 @@ use crate::browser::svg_nodes::node;
 /// The whole story while it is on screen. Any other run prints by itself.
 pub fn handout(state: &State) -> Html {
     if state.shows_story() {
-        node(&documents::story_handout(&state.lesson))
+        node(&documents::story_handout(state.lesson()))
     } else {
         run_handout(state)
     }
@@ -19,7 +19,7 @@ pub fn handout(state: &State) -> Html {
 
 /// This run's beats, then its decisions after it diverges from the story.
 fn run_handout(state: &State) -> Html {
-    let (lesson, show) = (&state.lesson, &state.show);
+    let (lesson, show) = (state.lesson(), state.show());
     let picture = layout(&show.run, &Layout { width: documents::WIDTH, ..Layout::default() });
     let event = |i: &usize| Some((*i, EventId(*show.beats.get(*i)?.as_ref().ok()?)));
     let told: Vec<(usize, EventId)> = show.story.iter().filter_map(event).collect();
@@ -29,5 +29,5 @@ fn run_handout(state: &State) -> Html {
     let title =
         variant.map_or_else(|| strings::YOUR_OWN_RUN.into(), |v| documents::heading(&v.title));
     let scene = PrintedRun { title, run: &show.run, picture: &picture, frames, left };
-    node(&documents::handout(lesson, &[scene], &state.written))
+    node(&documents::handout(lesson, &[scene], state.current.written()))
 }

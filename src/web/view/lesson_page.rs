@@ -6,8 +6,8 @@ use lockscope_core::systems::Check;
 use lockscope_lesson::Defence;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
-use lockscope_state::layout::Layout;
-use lockscope_state::script::Content;
+use lockscope_state::page::layout::Layout;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -26,11 +26,10 @@ use super::story::words::words;
 use super::translation::translatable;
 use super::widgets::toggle_with_subtitle;
 use super::workbench_chunk::{self, use_workbench_chunk};
-use crate::browser;
 use crate::browser::animation::{Animation, Nodes, use_animation};
 use crate::browser::dispatch::{Shared, StateProps, on_click, use_page};
 use crate::browser::storage::keeping;
-use crate::browser::{has_layout, use_layout, use_reveal};
+use crate::browser::{self, has_layout, use_layout, use_reveal};
 
 #[derive(Properties, PartialEq)]
 pub struct LessonPageProps {
@@ -44,29 +43,29 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let (props, StateProps { state, to }) = (&page, &page);
     let (nodes, animation) = use_animation(props, None, true);
     // A button far from the picture, such as the sandbox's, may have started time.
-    browser::use_reveal("stage", state.playback.playing.then_some(()));
+    browser::use_reveal("stage", state.playback().playing.then_some(()));
     // A phone has the workbench's switch below its first screen.
-    browser::use_reveal("stage", state.workbench.then_some(()));
+    browser::use_reveal("stage", state.workbench.is_open().then_some(()));
     use_address(state);
     use_workbench_chunk(state.is_near_a_tool(), waiting, to);
     let (chunk, waits) = (workbench_chunk::loaded(), waiting > 0);
-    use_class_view(state.presenter.present);
+    use_class_view(state.page.is_presenting());
     use_focus(state);
     use_preferences(props);
     use_question_guard(props);
     use_shortcuts(props);
     use_help_link(to);
-    use_reveal("words", has_layout(Layout::Low).then_some(state.story.slide));
+    use_reveal("words", has_layout(Layout::Low).then_some(state.story.slide()));
     let is_phone = use_layout(Layout::Phone);
     let (said, handout) = (use_live_region(props), use_handout(state));
-    let layout = match (state.presenter.present, state.workbench) {
+    let layout = match (state.page.is_presenting(), state.workbench.is_open()) {
         (true, _) => Some("present"),
         (false, true) => Some("with-workbench"),
-        (false, false) => state.tasks.level.map(|_| "with-goal"),
+        (false, false) => state.story.level().map(|_| "with-goal"),
     };
     let kind = if state.is_sandbox() { "has-editor" } else { "has-story" };
     let shows_summary = !state.is_sandbox()
-        && !state.workbench
+        && !state.workbench.is_open()
         && state.shows_slide()
         && state.slide().content == Content::End;
     let on_screen = html! {
@@ -80,8 +79,8 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
                 class={classes!("stage-frame", kind, shows_summary.then_some("shows-summary"))}
                 tabindex="-1"
                 data-stage=""
-                data-slide={state.slide().content.id(&state.lesson)}
-                data-playing={state.playback.playing.then_some("")}
+                data-slide={state.slide().content.id(state.lesson())}
+                data-playing={state.playback().playing.then_some("")}
             >
                 { panel(props, &nodes, is_phone) }
                 { stage(props, &nodes, &animation) }
@@ -103,13 +102,13 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
 fn overlays(StateProps { state, to }: &StateProps, waits: bool) -> Html {
     html! {
         <>
-            if let Some(words) = state.notices.notice {
+            if let Some(words) = state.page.notice() {
                 <p class="notice" aria-hidden="true">{ words }</p>
             }
             if waits {
                 <p class="notice waiting" role="status">{ strings::LOADING }</p>
             }
-            if state.presenter.blank {
+            if state.page.is_blank() {
                 <button
                     type="button"
                     class="blank"
@@ -124,7 +123,7 @@ fn overlays(StateProps { state, to }: &StateProps, waits: bool) -> Html {
 /// Whether the verdict is in a strip under the pictures. The sandbox's panel is full with its editor,
 /// and in class the verdict is too large for the panel.
 fn has_strip(state: &State) -> bool {
-    state.is_sandbox() || state.presenter.present
+    state.is_sandbox() || state.page.is_presenting()
 }
 
 fn panel(props: &StateProps, nodes: &Nodes, is_phone: bool) -> Html {
@@ -134,7 +133,7 @@ fn panel(props: &StateProps, nodes: &Nodes, is_phone: bool) -> Html {
         workbench_chunk::loaded().filter(|_| needs_legend).map(|chunk| (chunk.legend)(state));
     let sandbox = workbench_chunk::loaded().filter(|_| state.is_sandbox());
     // Before the learner has tried anything, "Safe" would read as if the exercise were solved.
-    let is_untried = state.is_at_start_of_task() && !state.stage.stepped && state.at_end();
+    let is_untried = state.is_at_start_of_task() && !state.stage.stepped() && state.at_end();
     let has_verdict =
         state.shown_sweep().is_none() && !state.shows_claims() && !has_strip(state) && !is_untried;
     let (legend_in_body, narration) = if state.is_sandbox() {
@@ -156,7 +155,7 @@ fn panel(props: &StateProps, nodes: &Nodes, is_phone: bool) -> Html {
             </>
         },
         narration,
-        body_key: format!("{} {}", state.story.slide, strings::level(state.tasks.level)),
+        body_key: format!("{} {}", state.story.slide(), strings::level(state.story.level())),
         options: html! {
             <>
                 if let Some(chunk) = sandbox {
@@ -180,7 +179,7 @@ fn stage(page: &StateProps, nodes: &Nodes, animation: &Shared<Animation>) -> Htm
         caption: html! { if has_strip(state) { { caption(nodes, strip_words(page)) } } },
         tools: story_tools(page),
         // A task has its own *Undo*, and the story has *Previous*.
-        has_undo: !state.shows_slide() && state.tasks.level.is_none(),
+        has_undo: !state.shows_slide() && state.story.level().is_none(),
         on_renew: None,
     };
     stage.view()
@@ -200,8 +199,9 @@ fn strip_words(page: &StateProps) -> Html {
 
 /// The switch of the fix that the story offers. The workbench and a task have their own.
 fn fix_switch(StateProps { state, to }: &StateProps) -> Html {
-    let offered =
-        state.offered_defence().filter(|_| !state.workbench && state.tasks.level.is_none());
+    let offered = state
+        .offered_defence()
+        .filter(|_| !state.workbench.is_open() && state.story.level().is_none());
     let switch = |index, defence: &Defence| {
         let onclick = on_click(to, Action::Edit(EditAction::Defend(index)));
         let check = parse_edit(&defence.edit.text, &[]).ok().and_then(|edit| {
@@ -210,8 +210,8 @@ fn fix_switch(StateProps { state, to }: &StateProps) -> Html {
         });
         let how = check
             .filter(|_| defence.title == fix::TITLE)
-            .map(|check| fix::subtitle(&state.show.run, check));
-        let is_on = state.edits.contains(&defence.edit.text);
+            .map(|check| fix::subtitle(&state.show().run, check));
+        let is_on = state.edits().contains(&defence.edit.text);
         toggle_with_subtitle(&defence.title, &how.unwrap_or_default(), is_on, onclick)
     };
     offered.map(|(index, defence)| switch(index, defence)).unwrap_or_default()
@@ -221,11 +221,11 @@ fn fix_switch(StateProps { state, to }: &StateProps) -> Html {
 fn link_notes(StateProps { state, to }: &StateProps) -> Html {
     let onclick = on_click(to, Action::Page(PageAction::HideLinkNotes));
     html! {
-        if !state.notices.notes.is_empty() {
+        if !state.page.link_notes().is_empty() {
             <section class="note about-link" role="alert" aria-labelledby="about-link">
                 <h2 id="about-link">{ strings::LINK_TITLE }</h2>
                 <ul>
-                    for note in &state.notices.notes {
+                    for note in state.page.link_notes() {
                         <li>{ isolated(note) }</li>
                     }
                 </ul>

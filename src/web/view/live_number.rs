@@ -2,8 +2,8 @@
 
 use lockscope_lesson::live::LiveValue;
 use lockscope_state::action::{DragAction, PlaybackAction};
-use lockscope_state::model::Field;
-use lockscope_state::number_field::in_seconds;
+use lockscope_state::current_run::Field;
+use lockscope_state::current_run::number_field::in_seconds;
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -36,7 +36,7 @@ pub(super) fn number_field(state: &State, to: &Dispatcher, field: Field, id: Str
 fn field_in(unit: Option<&str>, state: &State, to: &Dispatcher, field: Field, id: String) -> Html {
     let seconds = unit.unwrap_or("s").to_owned();
     let Some(value) = state.field_value(&field) else { return html! {} };
-    let pending = state.editing.typed.as_ref().filter(|typed| typed.0 == field);
+    let pending = state.current.editing().typed.as_ref().filter(|typed| typed.0 == field);
     let (typed, message) = (pending.map(|t| t.1.clone()), pending.and_then(|t| t.2));
     let label = state.field_label(&field);
     // The key keeps the focus from passing to another number in the same place.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lockscope_lesson::Lesson;
 use lockscope_narrate::isolated;
-use lockscope_state::own_file::{OwnFile, is_saved_work};
+use lockscope_state::current_run::own_file::{OwnFile, is_saved_work};
 use lockscope_state::strings;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;

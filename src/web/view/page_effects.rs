@@ -2,24 +2,25 @@
 //! printing.
 
 use lockscope_state::action::{PageAction, StoryAction};
-use lockscope_state::address::Route;
-use lockscope_state::model::DialogKind;
-use lockscope_state::script::Content;
+use lockscope_state::links::address::Route;
+use lockscope_state::page::DialogKind;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::story::vote;
 use super::workbench_chunk;
-use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::live_region::LiveRegion;
-use crate::browser::{listen, pending, site, use_media};
+use crate::browser::{self, listen, pending, site, use_media};
 
 /// The URL tracks the state, so that a reload or a copied link restores it. A lesson's plain address
 /// stays until the learner moves on from the opening.
 #[hook]
 pub fn use_address(state: &Shared<State>) {
-    let moving = state.playback.playing || state.editing.drag.is_some() || state.editing.tuning;
+    let moving = state.playback().playing
+        || state.current.editing().drag.is_some()
+        || state.current.editing().tuning;
     let at_rest = Some(state).filter(|_| !moving);
     let opening = use_mut_ref(|| {
         at_rest.filter(|_| !site::route().contains('?')).map(|state| Route::of(state))
@@ -32,16 +33,16 @@ pub fn use_address(state: &Shared<State>) {
         state.iter().for_each(write_address);
     });
     // A fault that the learner adds may start a long playback. A reload during it must not undo that.
-    let (playing, last) = (state.clone(), use_mut_ref(|| state.edits.clone()));
-    use_effect_with(state.edits.clone(), move |edits| {
+    let (playing, last) = (state.clone(), use_mut_ref(|| state.edits().to_vec()));
+    use_effect_with(state.edits().to_vec(), move |edits| {
         if last.replace(edits.clone()) != *edits
-            && playing.playback.playing
+            && playing.playback().playing
             && !playing.shows_slide()
         {
             write_address(&playing);
         }
     });
-    use_effect_with(strings::page_title(&state.lesson.title), |title| {
+    use_effect_with(strings::page_title(&state.lesson().title), |title| {
         browser::set_title(title);
         browser::forget_address
     });
@@ -60,16 +61,20 @@ fn write_address(state: &Shared<State>) {
 /// Puts the focus where the next key belongs: on a question, or else on the main button.
 #[hook]
 pub fn use_focus(state: &State) {
-    let own_tools = state.workbench || state.dialog.is_some();
-    use_effect_with((state.asked(), state.presenter.present), move |(asked, in_class)| {
+    let own_tools = state.workbench.is_open() || state.page.dialog().is_some();
+    use_effect_with((state.asked(), state.page.is_presenting()), move |(asked, in_class)| {
         if asked.is_some() && !own_tools {
             browser::offer_focus(&if *in_class { vote::field_id(0) } else { "question".into() });
         }
     });
     // Each of these can remove the focused control.
     let story = &state.story;
-    let shown = (story.slide, story.pace, story.run_id, state.shows_slide());
-    let around = (state.presenter.present, state.notices.notes.len(), state.answers.trays.clone());
+    let shown = (story.slide(), story.pace(), story.run_id(), state.shows_slide());
+    let around = (
+        state.page.is_presenting(),
+        state.page.link_notes().len(),
+        state.story.answers().trays.clone(),
+    );
     use_effect_with((shown, around), |_| browser::keep_focus("main"));
 }
 
@@ -78,20 +83,22 @@ pub fn use_focus(state: &State) {
 pub fn use_preferences(props: &StateProps) {
     let state = &props.state;
     let voted = state.clone();
-    use_effect_with(state.answers.hands.clone(), move |_| browser::tab_memory::keep_hands(&voted));
+    use_effect_with(state.story.answers().hands.clone(), move |_| {
+        browser::tab_memory::keep_hands(&voted)
+    });
     let finished = (state.slide().content == Content::End
-        && state.own_file.is_none()
-        && !state.lesson.is_quiz())
-    .then(|| state.lesson.id.clone());
+        && state.current.own_file().is_none()
+        && !state.lesson().is_quiz())
+    .then(|| state.lesson().id.clone());
     // The list of challenges has no program, so it cannot read the saved work.
     let solved = state
-        .lesson
+        .lesson()
         .tasks
         .iter()
-        .zip(&state.tasks.solved)
-        .filter(|(_, solved)| **solved && state.own_file.is_none());
+        .zip(&state.story.tasks().solved)
+        .filter(|(_, solved)| **solved && state.current.own_file().is_none());
     let solved = Vec::from_iter(
-        solved.map(|(task, _)| format!("{}.{}", state.lesson.id, task.level.word())),
+        solved.map(|(task, _)| format!("{}.{}", state.lesson().id, task.level.word())),
     );
     use_effect_with(solved, |solved| solved.iter().for_each(|key| _ = browser::mark_done(key)));
     let to = props.to.clone();
@@ -140,7 +147,7 @@ pub fn use_help_link(to: &Dispatcher) {
 #[hook]
 pub fn use_question_guard(props: &StateProps) {
     let to = props.to.clone();
-    use_effect_with((props.state.story.slide, props.state.reading_ms()), move |&(slide, ms)| {
+    use_effect_with((props.state.story.slide(), props.state.reading_ms()), move |&(slide, ms)| {
         let read = move || to.dispatch(Action::Story(StoryAction::Read(slide)));
         let timer = ms.map(|ms| pending::after("question", ms, read));
         move || drop(timer)

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockscope_core::sim::Micros;
 use lockscope_playground::{Next, Play, Press, ROUTE, markup};
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::layout::Layout;
+use lockscope_state::page::layout::Layout;
 use lockscope_state::{Action, strings};
 use web_sys::Element;
 use yew::prelude::*;
@@ -76,7 +76,7 @@ fn PlayStage(props: &StageProps) -> Html {
     let is_in_sight = use_sight(host);
     let (nodes, animation) = use_animation(page, play.stop(), is_in_sight && !is_loading);
     // A control far below may have started time.
-    browser::use_reveal("stage", play.state.playback.playing.then_some(()));
+    browser::use_reveal("stage", play.state.playback().playing.then_some(()));
     let on_press = use_presses(props, &animation);
     use_address(play, tabs, is_in_sight);
     use_tick(play);
@@ -134,7 +134,7 @@ fn PlayStage(props: &StageProps) -> Html {
             class={classes!("stage-frame", "play", mode_class, is_loading.then_some("play-loading"))}
             translate="no"
             data-stage=""
-            data-playing={play.state.playback.playing.then_some("")}
+            data-playing={play.state.playback().playing.then_some("")}
             onclick={on_button(on_press)}
         >
             { translatable(panel) }
@@ -157,7 +157,7 @@ fn press(name: &str, button: &Element, props: &StageProps, now: Micros) {
         // `static/playground.js` scrolls there.
         ("course", _) => return,
         ("back", _)
-            if play.state.editing.past.is_empty()
+            if play.state.current.undo().past().is_empty()
                 && play.comparison().is_none()
                 && tabs.shown > 0 =>
         {
@@ -208,19 +208,21 @@ fn on_button(on_press: Callback<(String, Element)>) -> Callback<MouseEvent> {
 #[hook]
 fn use_address(play: &Play, tabs: &Tabs, is_in_sight: bool) {
     let (state, play) = (&play.state, play.clone());
-    let grain = if state.playback.playing { Micros::from_secs(1).0 } else { 1 };
+    let grain = if state.playback().playing { Micros::from_secs(1).0 } else { 1 };
     let picture = state.picture_word();
-    let is_own =
-        tabs.shown > 0 || play.is_free() || !state.editing.past.is_empty() || picture.is_some();
-    let run = (Shared(state.show.run.clone()), play.mode, picture);
+    let is_own = tabs.shown > 0
+        || play.is_free()
+        || !state.current.undo().past().is_empty()
+        || picture.is_some();
+    let run = (Shared(state.show().run.clone()), play.mode, picture);
     // The previously shown play, and the value of `links_opened` at that time.
     let (last, links) = (use_mut_ref(|| None::<(Play, u32)>), tabs.links_opened);
-    use_effect_with((run, state.head.at.0 / grain, is_in_sight), move |_| {
+    use_effect_with((run, state.head().at.0 / grain, is_in_sight), move |_| {
         let (route, before) = (site::route(), last.replace(Some((play.clone(), links))));
         // In a frame, such an address would show the stage alone after a reload.
         let is_home = matches!(&*route, "" | "#/" | COURSE) && is_own && !browser::is_framed();
         // A link that did not fit stays, beside the words that say so.
-        if !(is_home || route.starts_with(ROUTE)) || !play.state.notices.notes.is_empty() {
+        if !(is_home || route.starts_with(ROUTE)) || !play.state.page.link_notes().is_empty() {
             return;
         }
         match before.filter(|(_, links_before)| *links_before == links && !browser::is_framed()) {

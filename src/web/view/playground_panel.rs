@@ -3,7 +3,7 @@
 use lockscope_cluster::{Caption, Options};
 use lockscope_narrate::{Tone, isolated};
 use lockscope_playground::{Play, Words, markup, words};
-use lockscope_state::model::Field;
+use lockscope_state::current_run::Field;
 use lockscope_state::strings;
 use yew::prelude::*;
 
@@ -140,7 +140,7 @@ pub fn use_tick(play: &Play) {
 fn spoken_caption(play: &Play, words: &Words) -> Html {
     html! {
         <div class="caption-words" aria-live="polite" aria-atomic="true">
-            if play.state.stage.stepped {
+            if play.state.stage.stepped() {
                 <span class="aloud">{ isolated(&play.state.stepped_rows()) }</span>
             }
             { with_terms(&play.state, node(&markup::caption(play, words))) }

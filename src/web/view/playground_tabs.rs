@@ -5,12 +5,12 @@ use std::rc::Rc;
 use lockscope_core::sim::Micros;
 use lockscope_playground::{Mode, Play, Playground, Press, system_of};
 use lockscope_state::Action;
-use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
-use lockscope_state::model::{Stage, View};
+use lockscope_state::action::{PlaybackAction, StageAction};
+use lockscope_state::stage::{Size, View};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser::dispatch::{Message, Shared};
+use crate::browser::dispatch::Shared;
 use crate::browser::lessons::{has_system, load_system};
 use crate::browser::{self, pending};
 
@@ -56,7 +56,7 @@ pub enum Change {
     /// A tab's system has arrived. The learner may want another tab by now.
     Loaded(Rc<Playground>, usize, Content),
     Scenario(String),
-    Stage(Message),
+    Stage(Action),
     Press(Press, Micros),
 }
 
@@ -68,25 +68,28 @@ impl Tabs {
     /// The diagram's box stays as it is, so it will not report its size to a new play. The speed stays too.
     fn sized(&self, play: Play) -> Play {
         let Some(shown) = self.play() else { return play };
-        let Stage { width, height, .. } = shown.state.stage;
-        play.with_diagram_hidden(shown.state.hides_diagram())
-            .after(Action::Page(PageAction::Resize { width, height }))
-            .after(Action::Playback(PlaybackAction::Speed(shown.state.playback.speed)))
+        let Size { width, height, .. } = shown.state.stage.size();
+        let play = match shown.state.stage.has_room_for_both() {
+            Some(has_room) => play.after(Action::Stage(StageAction::RoomForBoth(has_room))),
+            None => play,
+        };
+        play.after(Action::Stage(StageAction::Resize { width, height }))
+            .after(Action::Playback(PlaybackAction::Speed(shown.state.playback().speed)))
     }
 
     fn in_scenario(&self, name: &str) -> Option<Play> {
         let (file, play) = (self.file.as_ref()?, self.play()?);
-        let next = match play.state.lesson.edition == file.lesson.edition {
+        let next = match play.state.lesson().edition == file.lesson.edition {
             true => play.in_scenario(name)?,
             false => self.sized(Play::open(file, self.shown, play.mode)?).in_scenario(name)?,
         };
-        if next.state.timing().is_shown {
+        if next.state.stage.view() == View::Timing {
             return Some(next);
         }
         // The picture with the scenario's buttons must be in sight.
         let has_both = browser::document()?.query_selector(".has-both").ok()?.is_some();
         let view = if next.needs_diagram() && !has_both { View::Diagram } else { View::Cluster };
-        Some(next.after(Action::Select(SelectAction::View(view))))
+        Some(next.after(Action::Stage(StageAction::Front(view))))
     }
 
     /// The play with which a tab opens. Free play goes on from one tab to the next.
@@ -128,16 +131,7 @@ impl Reducible for Tabs {
                 play
             }
             Change::Scenario(name) => self.in_scenario(&name).or_else(|| self.play().cloned()),
-            Change::Stage(Message::Action(action)) => self.play().map(|play| play.after(action)),
-            Change::Stage(Message::DiagramHidden(is_hidden)) => {
-                self.play().map(|play| play.with_diagram_hidden(is_hidden))
-            }
-            Change::Stage(Message::Picture(choice)) => {
-                self.play().map(|play| play.with_picture(choice))
-            }
-            Change::Stage(Message::Timing(change)) => {
-                self.play().map(|play| play.with_timing(change))
-            }
+            Change::Stage(action) => self.play().map(|play| play.after(action)),
             Change::Press(press, now) => self.play().map(|play| play.press(press, now)),
         };
         next.wanted.take_if(|download| *download == TabDownload::Failed);

@@ -2,7 +2,7 @@
 
 use lockscope_narrate::isolated;
 use lockscope_state::action::StoryAction;
-use lockscope_state::script::Content;
+use lockscope_state::story::script::Content;
 use lockscope_state::strings::quiz;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use crate::browser::site;
 
 /// A class has voted by hands, so it gets no score.
 pub fn quiz_result(StateProps { state, to }: &StateProps) -> Html {
-    let (questions, in_class) = (&state.lesson.predictions, state.presenter.present);
+    let (questions, in_class) = (&state.lesson().predictions, state.page.is_presenting());
     let results = Vec::from_iter(
         (0..questions.len())
             .map(|question| state.has_guessed_right(question).filter(|_| !in_class)),
@@ -21,7 +21,7 @@ pub fn quiz_result(StateProps { state, to }: &StateProps) -> Html {
     let title =
         if in_class { strings::SUMMARY.into() } else { quiz::score(right, questions.len()) };
     let rows = results.iter().enumerate().map(|(index, result)| {
-        let topic = state.lesson.variant(&questions[index].variant).map_or("", |run| &run.title);
+        let topic = state.lesson().variant(&questions[index].variant).map_or("", |run| &run.title);
         let onclick = on_click(to, Action::Story(StoryAction::Open(Content::Feedback(index))));
         html! {
             <li class={result.map(|is_right| if is_right { "is-right" } else { "is-missed" })}>

@@ -4,8 +4,9 @@ use gloo_timers::callback::Interval;
 use lockscope_core::sim::Micros;
 use lockscope_documents::scoreboard::finish_word;
 use lockscope_lesson::Finish;
-use lockscope_narrate::{self as narrate, isolated};
-use lockscope_state::race_lanes::RaceLane;
+use lockscope_narrate as narrate;
+use lockscope_narrate::isolated;
+use lockscope_state::race::lanes::RaceLane;
 use lockscope_state::strings;
 use yew::prelude::*;
 

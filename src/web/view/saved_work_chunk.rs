@@ -11,9 +11,9 @@ use yew::prelude::*;
 
 use super::storage_warning::StorageWarning;
 use super::workbench_chunk::Download;
-use crate::browser::dispatch::{Dispatcher, Message, StateProps};
-use crate::browser::pending;
-use crate::browser::storage::{self, Saving};
+use crate::browser::dispatch::{Dispatcher, StateProps};
+use crate::browser::storage::Saving;
+use crate::browser::{pending, storage};
 
 /// The entry points of the chunk.
 pub struct SavedWorkChunk {
@@ -70,17 +70,17 @@ pub fn use_saved_work(page: StateProps) -> StateProps {
             after_loading(|| {});
         }
     });
-    let to = use_callback(to, |message, to| match message {
-        Message::Action(action @ Action::Answer(_)) => {
+    let to = use_callback(to, |action, to| match action {
+        Action::Answer(_) => {
             let to = to.clone();
             after_loading(move || to.dispatch(action));
         }
-        other => to.0.emit(other),
+        _ => to.dispatch(action),
     });
     StateProps { state, to: Dispatcher(to) }
 }
 
 /// Whether the learner may soon answer a question, so that the chunk should be preloaded.
 fn is_near_an_answer(state: &State) -> bool {
-    state.story.slide > 0 || state.lesson.is_quiz()
+    state.story.slide() > 0 || state.lesson().is_quiz()
 }

@@ -1,8 +1,9 @@
-//! Listens for keys and carries out their commands. `state/keyboard.rs` has the table of keys.
+//! Listens for keys and carries out their commands. `state/page/keyboard.rs` has the table of keys.
 
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
-use lockscope_state::address::Route;
-use lockscope_state::keyboard::{KeyCommand, Press, command_for};
+use lockscope_state::links::address::Route;
+use lockscope_state::page::keyboard::{KeyCommand, Press, command_for};
+use lockscope_state::page::settings::LETTERS;
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -30,7 +31,7 @@ pub fn use_shortcuts(props: &StateProps) {
 
 fn press(event: &KeyboardEvent, props: &StateProps) {
     let (key, target) = (event.key(), browser::belongs_to(event));
-    if props.state.presenter.blank {
+    if props.state.page.is_blank() {
         event.prevent_default();
         return props.to.dispatch(Action::Present(PresentAction::Blank(false)));
     }
@@ -48,11 +49,12 @@ fn press(event: &KeyboardEvent, props: &StateProps) {
     }
     let press =
         Press { key: &key, shift, ctrl, alt: event.alt_key(), meta, apple: browser::apple() };
-    let Some(command) = command_for(press, &props.state, browser::settings().letters) else {
+    let Some(command) = command_for(press, &props.state, browser::settings().is_on(&LETTERS))
+    else {
         return;
     };
     // A presenter's remote control must also work while a field of the vote has the focus.
-    let remote = props.state.presenter.present
+    let remote = props.state.page.is_presenting()
         && matches!(&*key, "PageDown" | "PageUp" | "Escape" | "b" | "B" | ".");
     if remote || !browser::takes_key(target, &key) {
         event.prevent_default();
@@ -65,10 +67,10 @@ fn press(event: &KeyboardEvent, props: &StateProps) {
 /// A clicker has only two keys. They also open the summary's answer, and lead back to the lesson before.
 fn clicks_at_border(key: &str, state: &State) -> bool {
     match key {
-        _ if !state.presenter.present => false,
+        _ if !state.page.is_presenting() => false,
         "PageDown" | "ArrowRight" => browser::unfold(MODEL_ANSWER_ID),
         "PageUp" | "ArrowLeft" if !state.can_go_back() => {
-            tab_memory::way_back(&state.lesson.id).map(|route| browser::visit(&route)).is_some()
+            tab_memory::way_back(&state.lesson().id).map(|route| browser::visit(&route)).is_some()
         }
         _ => false,
     }

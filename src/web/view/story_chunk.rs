@@ -6,7 +6,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_state::State;
-use lockscope_state::saved_work::SavedWork;
+use lockscope_state::saved_work::lesson_work::SavedWork;
 use yew::prelude::*;
 
 use super::lesson_page::LessonPage;
@@ -24,8 +24,8 @@ pub struct StoryChunk {
 /// The build moves all code that only this reaches into a file of its own.
 pub static STORY_CHUNK: StoryChunk = StoryChunk { lesson };
 
-fn lesson(mut state: State) -> Html {
-    tab_memory::recall_hands(&mut state);
+fn lesson(state: State) -> Html {
+    let state = tab_memory::recall_hands(state);
     let state = match saved_work_chunk::loaded() {
         Some(chunk) => (chunk.saving.recall)(state),
         None => state.recall(SavedWork::default(), &storage::tabs()),

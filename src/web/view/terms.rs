@@ -14,7 +14,7 @@ const LEFT_ALONE: [&str; 9] = ["button", "b", "a", "label", "summary", "legend",
 
 /// The view, with the first mention of each term marked. This does not reach into other components.
 pub fn with_terms(state: &State, view: Html) -> Html {
-    with_terms_of(&state.show.run.compiled.scenario.system, view)
+    with_terms_of(&state.show().run.compiled.scenario.system, view)
 }
 
 /// The same for a text about this system.

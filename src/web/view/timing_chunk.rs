@@ -2,16 +2,16 @@
 
 use std::cell::Cell;
 
-use lockscope_state::action::PageAction;
-use lockscope_state::layout::Layout;
-use lockscope_state::{Action, TimingChange, strings};
+use lockscope_state::action::{StageAction, TimingChange, WorkbenchAction};
+use lockscope_state::page::layout::Layout;
+use lockscope_state::{Action, strings};
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
 use super::translation::translatable;
 use super::workbench_chunk::Download;
 use crate::browser::animation::{Animation, Nodes};
-use crate::browser::dispatch::{Dispatcher, Message, Shared, StateProps};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::{self, pending, site};
 
 /// The entry point of the chunk.
@@ -85,9 +85,9 @@ pub fn open_timing(to: &Dispatcher, change: TimingChange) -> Callback<MouseEvent
     Callback::from(move |_| {
         // In a narrow window, the workbench leaves too little room for the picture.
         if !browser::has_layout(Layout::Wide) {
-            to.dispatch(Action::Page(PageAction::Workbench(false)));
+            to.dispatch(Action::Workbench(WorkbenchAction::Open(false)));
         }
-        to.0.emit(Message::Timing(change));
+        to.dispatch(Action::Stage(StageAction::Timing(change)));
         browser::focus_soon("show-timing");
     })
 }

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use lockscope_state::client_letters::{Piece, pieces};
+use lockscope_state::page::client_letters::{Piece, pieces};
 use yew::prelude::*;
 use yew::virtual_dom::{VList, VNode, VTag, VText};
 

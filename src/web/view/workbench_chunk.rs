@@ -7,8 +7,8 @@ use std::cell::Cell;
 use std::pin::Pin;
 
 use lockscope_lesson::Lesson;
-use lockscope_state::action::PageAction;
-use lockscope_state::model::Number;
+use lockscope_state::action::WorkbenchAction;
+use lockscope_state::current_run::Number;
 use lockscope_state::{Action, Destination, State};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Element;
@@ -112,7 +112,7 @@ pub fn use_workbench_chunk(wanted: bool, waiting: usize, to: &Dispatcher) {
         if (wanted || waiting > 0) && loaded().is_none() {
             pending::spawn("workbench", async move {
                 load().await;
-                to.dispatch(Action::Page(PageAction::WorkbenchLoadEnded));
+                to.dispatch(Action::Workbench(WorkbenchAction::LoadEnded));
             });
         }
     });

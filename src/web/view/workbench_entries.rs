@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use lockscope_lesson::Lesson;
-use lockscope_state::race::OpenRace;
-use lockscope_state::variables::client_variables;
+use lockscope_state::problem::variables::client_variables;
+use lockscope_state::race::open_race::OpenRace;
 use lockscope_state::{Destination, State};
 use yew::prelude::*;
 
@@ -75,7 +75,7 @@ fn race_page(lesson: &Lesson, place: &Destination) -> Html {
 }
 
 fn words(props: &StateProps) -> Html {
-    match props.state.selection.perspective {
+    match props.state.workbench.selection().perspective {
         Some(_) => html! {
             <>
                 { perspective_card(&props.state, &props.to) }
@@ -86,7 +86,7 @@ fn words(props: &StateProps) -> Html {
             </>
         },
         None if props.state.is_sandbox() => sandbox(props),
-        None if props.state.lesson.is_quiz() => quiz_result(props),
+        None if props.state.lesson().is_quiz() => quiz_result(props),
         None => task(props),
     }
 }

@@ -2,7 +2,7 @@
 
 use lockscope_adversary::{Cause, Kind, NamedGoal, Search};
 use lockscope_narrate::adversary as words;
-use lockscope_state::adversary::worst_first;
+use lockscope_state::workbench::adversary::worst_first;
 
 use super::checks::{brief, searched};
 use crate::support::Case;

@@ -75,15 +75,6 @@ fn each_package_is_native_by_default_or_for_the_browser() {
     }
 }
 
-/// The fields stay public, because they are released. So the compiler cannot check this.
-#[test]
-fn only_the_player_starts_and_stops_time_and_moves_the_playhead() {
-    let writes = ["self.head = ", "state.head = ", ".playback.playing = ", ".playback.speed = "];
-    for (file, text) in files("src").into_iter().filter(|own| !own.0.starts_with("src/player/")) {
-        assert_eq!(writes.iter().find(|write| text.contains(**write)), None, "{file}");
-    }
-}
-
 #[test]
 fn no_package_asks_for_which_target_it_is_compiled() {
     for (file, text) in files("src") {

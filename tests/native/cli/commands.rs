@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use lockscope_core::run::event;
 use lockscope_core::sim::EventId;
 use lockscope_state::State;
-use lockscope_state::address::Route;
+use lockscope_state::links::address::Route;
 
 use super::{RACE, SCENARIO, SMALL, lockscope};
 use crate::support::words;
@@ -455,10 +455,10 @@ fn a_link_leads_to_the_run_that_was_asked_for() {
     let Route::Lesson { place, .. } = Route::parse(fragment) else { panic!("{fragment}") };
     let lesson = lockscope_lesson::read(Path::new(RACE)).expect("the race is there");
     let state = State::open(lesson, &place).expect("it runs");
-    assert_eq!(state.notices.notes, Vec::<String>::new());
+    assert_eq!(state.page.link_notes(), Vec::<String>::new());
     let ran = lockscope(&[&["run", RACE, "--format", "json"], &edits[..]].concat(), b"").out;
-    assert!(ran.contains(&format!("{:016x}", state.show.run.hash())));
-    let kind = state.head.event.map(|e| event::kind(state.show.run.record.event(EventId(e))));
+    assert!(ran.contains(&format!("{:016x}", state.show().run.hash())));
+    let kind = state.head().event.map(|e| event::kind(state.show().run.record.event(EventId(e))));
     assert_eq!(kind, Some("grant"));
     assert_eq!(Route::of(&state), fragment, "the page writes the same link");
 }

@@ -74,7 +74,7 @@ fn no_command_gives_a_file_the_errors_of_another_kind() {
 fn no_file_input_of_the_page_gives_a_file_the_errors_of_another_kind() {
     for (kind, content) in samples() {
         let bytes = content.as_bytes();
-        let is_saved_work = lockscope_state::own_file::is_saved_work(bytes);
+        let is_saved_work = lockscope_state::current_run::own_file::is_saved_work(bytes);
         assert_eq!(is_saved_work, kind == "a learner's saved work");
         let reply = read_for_page("file.txt", bytes);
         let is_told = reply.contains(&format!("found {kind}, expected"));

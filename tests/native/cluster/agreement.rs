@@ -7,8 +7,8 @@ use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
 use lockscope_diagram::layout;
 use lockscope_lesson::{Assertion, Lesson};
 use lockscope_narrate::{Tone, headline, holders, log, verdict_line};
+use lockscope_state::current_run::shown_run::ShownRun;
 use lockscope_state::own_edits;
-use lockscope_state::shown_run::ShownRun;
 
 use super::support::{attribute, caption_at, cards_at, has, lacks, moment_at, tab, with_class};
 use crate::playground::learner::{SECOND_EDITION, parsed};

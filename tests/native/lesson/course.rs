@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use lockscope_lesson::{Block, Lesson};
 use lockscope_state::action::StoryAction;
-use lockscope_state::progress::Progress;
-use lockscope_state::script::{Content, Slide, plain_text};
+use lockscope_state::stage::progress::Progress;
+use lockscope_state::story::script::{Content, Slide, plain_text};
 use lockscope_state::{Action, Destination, State};
 
 use crate::support::{RELEASED, cases, earlier, lessons, lessons_in};
@@ -58,10 +58,10 @@ fn the_learner_acts_within_three_parts_and_on_the_thing_itself() {
     let mut faults = Vec::new();
     for lesson in lessons().into_iter().filter(|lesson| lesson.race.is_none()) {
         let opened = State::open(lesson, &Destination::default()).expect("it runs");
-        let (id, slides) = (&opened.lesson.id, &opened.story.script.slides);
+        let (id, slides) = (&opened.lesson().id, &opened.story.script().slides);
         let is_part = |slide: &&Slide| matches!(slide.content, Content::Part(_));
         let watched = slides.iter().take_while(|slide| {
-            slide.content.deed(&opened.lesson).is_none() && slide.content.question().is_none()
+            slide.content.deed(opened.lesson()).is_none() && slide.content.question().is_none()
         });
         let only_watched = watched.filter(is_part).count();
         faults.extend((only_watched > 2).then(|| format!("{id}: {only_watched} parts to watch")));
@@ -70,7 +70,7 @@ fn the_learner_acts_within_three_parts_and_on_the_thing_itself() {
             let has_button = state.deed().is_some_and(|deed| deed.goal.is_none());
             let is_cluster = state.cluster().is_some() && state.shown_sweep().is_none();
             if has_button && is_cluster && state.cluster_options().offer.is_none() {
-                faults.push(format!("{id} #{} needs `on`", slide.content.id(&state.lesson)));
+                faults.push(format!("{id} #{} needs `on`", slide.content.id(state.lesson())));
             }
         }
     }
@@ -81,7 +81,7 @@ fn the_learner_acts_within_three_parts_and_on_the_thing_itself() {
 fn nothing_opens_on_an_empty_stage() {
     for lesson in [lessons(), cases()].concat() {
         let state = State::open(lesson, &Destination::default()).expect("it runs");
-        assert!(state.cluster().is_some() || state.head.event.is_some(), "{}", state.lesson.id);
+        assert!(state.cluster().is_some() || state.head().event.is_some(), "{}", state.lesson().id);
     }
 }
 
@@ -89,14 +89,14 @@ fn nothing_opens_on_an_empty_stage() {
 fn a_case_opens_on_its_symptom_then_plays_from_the_start_and_asks_once() {
     for case in cases() {
         let opened = State::open(case, &Destination::default()).expect("it runs");
-        let (id, script) = (&opened.lesson.id, &opened.story.script);
-        assert!(opened.head.event > script.slides[1].event, "{id}");
-        assert_eq!(opened.lesson.predictions.len(), 1, "{id}");
+        let (id, script) = (&opened.lesson().id, opened.story.script());
+        assert!(opened.head().event > script.slides[1].event, "{id}");
+        assert_eq!(opened.lesson().predictions.len(), 1, "{id}");
         let playing = opened.after(Action::Story(StoryAction::Next));
-        assert!(playing.is_travelling() && playing.head.at.0 == 0, "{id}");
+        assert!(playing.is_travelling() && playing.head().at.0 == 0, "{id}");
         let arrived = playing.after(Action::Story(StoryAction::Next));
         assert_eq!(arrived.slide().content, Content::Part(0), "{id}");
-        assert_eq!(arrived.after(Action::Story(StoryAction::Back)).head, opened.head, "{id}");
+        assert_eq!(arrived.after(Action::Story(StoryAction::Back)).head(), opened.head(), "{id}");
     }
 }
 
@@ -198,7 +198,7 @@ fn further_words(lesson: &Lesson, content: Content) -> usize {
 /// Plays a story frame by frame. Returns its words and its seconds of animation.
 fn measure(lesson: &Lesson) -> (usize, f64) {
     let mut state = State::open(lesson.clone(), &Destination::default()).expect("it runs");
-    let has_intro_slide = state.story.script.position(Content::Intro).is_some();
+    let has_intro_slide = state.story.script().position(Content::Intro).is_some();
     let mut count = if has_intro_slide { 0 } else { words(&plain_text(&lesson.intro)) };
     let mut played_ms = 0.0;
     loop {

@@ -5,9 +5,9 @@ use lockscope_documents::scoreboard;
 use lockscope_lesson as lesson;
 use lockscope_lesson::{Assertion, Finish, Lesson, RaceSearch, Standings};
 use lockscope_site::pages::html;
-use lockscope_state::address::Route;
-use lockscope_state::main_button::MainEffect;
-use lockscope_state::race::OpenRace;
+use lockscope_state::links::address::Route;
+use lockscope_state::race::open_race::OpenRace;
+use lockscope_state::story::main_button::MainEffect;
 use lockscope_state::{Destination, State};
 
 use crate::support::{count, lines};
@@ -164,7 +164,7 @@ fn each_design_opens_as_its_run_and_leads_back() {
     for (link, entry) in links.into_iter().zip(&standings.entries) {
         assert!(OpenRace::of(&open.lesson, &place(link)).is_none());
         let state = State::open(open.lesson.clone(), &place(link)).unwrap();
-        assert_eq!((state.show.hash(), &state.notices.notes), (entry.run.hash(), &Vec::new()));
+        assert_eq!((state.show().hash(), state.page.link_notes()), (entry.run.hash(), &[][..]));
         assert_eq!(
             state.main_button().effect,
             MainEffect::Visit(open.sheet().address(&open.faults()))

@@ -4,7 +4,7 @@ use lockscope_core::judge::{Finding, judge};
 use lockscope_core::run::Run;
 use lockscope_core::sim::EventId;
 use lockscope_narrate as narrate;
-use lockscope_state::live_verdict::LiveVerdict;
+use lockscope_state::current_run::live_verdict::LiveVerdict;
 
 use super::sentences::{CASES, ids};
 use crate::support::{Case, random_case, replaying, seeds};

@@ -4,8 +4,8 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_lesson::anchor;
 use lockscope_narrate::{Headline, Tone, holders, verdict_line};
+use lockscope_state::current_run::shown_run::ShownRun;
 use lockscope_state::own_edits;
-use lockscope_state::shown_run::ShownRun;
 
 use crate::support::{cases, lessons, nth_event, race};
 

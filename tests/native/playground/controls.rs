@@ -3,9 +3,9 @@
 use lockscope_cluster::{Act, Options, Side};
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_playground::{Press, markup};
-use lockscope_state::action::{EditAction, PlaybackAction, SelectAction};
-use lockscope_state::playhead::StepSize;
-use lockscope_state::{Action, SPEEDS, Shown};
+use lockscope_state::Action;
+use lockscope_state::action::{EditAction, PlaybackAction, SelectAction, StageAction};
+use lockscope_state::stage::{SPEEDS, StepSize, View};
 
 use super::free_play::type_ttl;
 use super::learner::{Learner, TABS, file};
@@ -18,7 +18,7 @@ pub enum Control {
     Act(Act),
     Own(Press),
     Send(Action),
-    Picture(Shown),
+    Picture(View),
     Scenario(String),
     Ttl(&'static str),
     SamePause(usize),
@@ -35,7 +35,9 @@ impl Control {
             Control::Act(act) => learner.act(act),
             Control::Own(press) => learner.press(press),
             Control::Send(action) => learner.send(action),
-            Control::Picture(shown) => *learner = Learner::of(before.play.with_picture(shown)),
+            Control::Picture(shown) => {
+                *learner = Learner::of(before.play.after(Action::Stage(StageAction::Tab(shown))))
+            }
             Control::Scenario(name) => {
                 *learner = Learner::of(before.play.in_scenario(&name).unwrap());
             }
@@ -51,7 +53,7 @@ impl Control {
             Control::Act(_) => {
                 let [now, then] = [&*learner, &before].map(|own| &own.play.state);
                 learner.run().hash() != before.run().hash()
-                    || now.edits == then.edits && now.head.event > then.head.event
+                    || now.edits() == then.edits() && now.head().event > then.head().event
             }
             _ => on_screen(learner) != on_screen(&before),
         };
@@ -61,10 +63,10 @@ impl Control {
 
 fn on_screen(learner: &Learner) -> impl PartialEq {
     let (play, state) = (&learner.play, &learner.play.state);
-    let run = (state.show.hash(), play.is_checking(), state.ttl().map(|(_, ttl)| ttl));
-    let moment = (state.head, state.playback.playing, state.playback.speed);
-    let rows = (state.show.picture.marks.len(), state.story_rows().folds.len());
-    let view = (state.shown_picture(Some(Shown::Both)), rows);
+    let run = (state.show().hash(), play.is_checking(), state.ttl().map(|(_, ttl)| ttl));
+    let moment = (state.head(), state.playback().playing, state.playback().speed);
+    let rows = (state.show().picture.marks.len(), state.story_rows().folds.len());
+    let view = (state.shown_picture(Some(View::Both)), rows);
     (run, moment, view, state.covers_band(), play.mode, learner.words())
 }
 
@@ -78,8 +80,8 @@ pub fn groups(learner: &Learner, draw: &mut dyn FnMut(u64) -> u64) -> Vec<Group>
     let state = &learner.play.state;
     let at = Micros(draw(state.timeline_end().0 / 10_000) * 10_000);
     let seeks = [PlaybackAction::Seek(at), PlaybackAction::Seek(at), PlaybackAction::End];
-    let goals = [at, at, state.show.run.end].map(|goal| goal.min(state.show.run.end));
-    let seeks = seeks.into_iter().zip(goals).filter(|(_, goal)| *goal != state.head.at);
+    let goals = [at, at, state.show().run.end].map(|goal| goal.min(state.show().run.end));
+    let seeks = seeks.into_iter().zip(goals).filter(|(_, goal)| *goal != state.head().at);
     let rows = offered(state).into_iter().map(|(name, act)| (name, Control::Act(act)));
     let menu = ProcId(draw(learner.run().names().nodes.len() as u64 - 1) as u16);
     let side = (0..2).map(|_| ProcId(draw(5) as u16)).fold(Side::default(), Side::toggled);
@@ -122,16 +124,16 @@ fn transport(learner: &Learner) -> Group {
 /// The tabs above the pictures, a folded row and the speed.
 fn views(learner: &Learner) -> Group {
     let state = &learner.play.state;
-    let mut pictures = vec![Shown::Both, Shown::Cluster, Shown::Diagram];
-    pictures.extend(state.offers_timing().then_some(Shown::Timing));
-    pictures.retain(|picture| *picture != state.shown_picture(Some(Shown::Both)));
+    let mut pictures = vec![View::Both, View::Cluster, View::Diagram];
+    pictures.extend(state.offers_timing().then_some(View::Timing));
+    pictures.retain(|picture| *picture != state.shown_picture(Some(View::Both)));
     let mut group = Group::from_iter(
         pictures.into_iter().map(|shown| (format!("{shown:?}"), Control::Picture(shown))),
     );
     let mut folds = state.story_rows().folds.iter().map(|fold| fold.event().0);
-    let fold = folds.rfind(|event| Some(*event) <= state.head.event);
+    let fold = folds.rfind(|event| Some(*event) <= state.head().event);
     group.extend(fold.map(|event| sending(Action::Select(SelectAction::Event(event)))));
-    let speed = SPEEDS[2..].iter().find(|speed| **speed != state.playback.speed);
+    let speed = SPEEDS[2..].iter().find(|speed| **speed != state.playback().speed);
     let speed = speed.filter(|_| learner.play.is_free());
     group.extend(speed.map(|speed| sending(Action::Playback(PlaybackAction::Speed(*speed)))));
     group
@@ -143,7 +145,7 @@ pub fn cluster(learner: &Learner, menu: Option<ProcId>, side: Option<Side>) -> G
         learner.buttons(None).iter().any(|(_, act)| matches!(act, Act::Menu(node) if node == menu))
     });
     let options = Options { menu, side, ..learner.play.options() };
-    let mut all = buttons(&state.show.cluster().picture(state.head.moment(), &options));
+    let mut all = buttons(&state.show().cluster().picture(state.head().moment(), &options));
     // These only open a menu or choose a side, which the view does by itself.
     all.retain(|(_, act)| !matches!(act, Act::Menu(_) | Act::Choose(_)));
     all.into_iter().map(|(name, act)| (name, Control::Act(act))).collect()
@@ -155,7 +157,7 @@ fn network(learner: &Learner, side: Side) -> Group {
     if !learner.play.is_free() || learner.play.options().is_only_shown {
         return Vec::new();
     }
-    if state.show.cluster().scene(state.head.moment()).has_cuts {
+    if state.show().cluster().scene(state.head().moment()).has_cuts {
         return vec![("Heal".into(), Control::Act(Act::HealAll))];
     }
     match side.split(&learner.run()) {

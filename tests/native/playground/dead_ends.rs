@@ -22,10 +22,10 @@ const LONG: Micros = Micros::from_secs(65);
 /// Each bubble and dot is a message in flight. An old one has a reason to wait that the learner can see.
 pub fn check_bubbles(learner: &Learner) -> Result<(), String> {
     let (state, run) = (&learner.play.state, learner.run());
-    let (record, now) = (&run.record, state.head.at);
-    let scene = state.show.cluster().scene(state.head.moment());
-    let picture = state.show.cluster().picture(state.head.moment(), &learner.play.options());
-    let is_past = |event: EventId| Some(event.0) <= state.head.event;
+    let (record, now) = (&run.record, state.head().at);
+    let scene = state.show().cluster().scene(state.head().moment());
+    let picture = state.show().cluster().picture(state.head().moment(), &learner.play.options());
+    let is_past = |event: EventId| Some(event.0) <= state.head().event;
     for bubble in with_class(&picture, "flight") {
         let key = attribute(bubble, "data-key").unwrap().split(' ').next().unwrap();
         let id = MsgId(key.parse().unwrap());
@@ -56,12 +56,12 @@ pub fn check_bubbles(learner: &Learner) -> Result<(), String> {
 pub fn check_countdowns(learner: &Learner) -> Result<(), String> {
     let (state, run) = (&learner.play.state, learner.run());
     let at_zero = |at| {
-        let picture = state.show.cluster().picture(Moment::at(&run, at), &learner.play.options());
+        let picture = state.show().cluster().picture(Moment::at(&run, at), &learner.play.options());
         let entries = with_class(&picture, "entry").into_iter().map(text);
         Vec::from_iter(entries.filter(|entry| entry.contains(" 0.0 s")))
     };
-    let later = at_zero(state.head.at.plus(Micros::from_millis(500)));
-    let stuck = at_zero(state.head.at).into_iter().find(|entry| later.contains(entry));
+    let later = at_zero(state.head().at.plus(Micros::from_millis(500)));
+    let stuck = at_zero(state.head().at).into_iter().find(|entry| later.contains(entry));
     stuck.map_or(Ok(()), |entry| Err(format!("a countdown stays at zero: {entry}")))
 }
 
@@ -75,9 +75,9 @@ pub fn check_time_stops(learner: &Learner) -> Result<(), String> {
         if play.state.at_end() || !play.state.allows(&PLAY) {
             break;
         }
-        let from = play.state.head.at;
+        let from = play.state.head().at;
         play = play.after(PLAY);
-        let to = play.halt().map_or(run.end, |halt| play.state.show.time(halt));
+        let to = play.halt().map_or(run.end, |halt| play.state.show().time(halt));
         if to.since(from) > LONG {
             return Err(format!("time runs from {from} to {to} without a stop"));
         }
@@ -268,7 +268,7 @@ fn a_restarted_server_does_not_claim_to_have_seen_a_key_expire() {
     learner.playback(PlaybackAction::Seek(Micros::from_secs(14)));
     learner.act(Act::Restart(server));
     let state = &learner.play.state;
-    let picture = state.show.cluster().picture(state.head.moment(), &learner.play.options());
+    let picture = state.show().cluster().picture(state.head().moment(), &learner.play.options());
     assert_eq!(Vec::from_iter(with_class(&picture, "is-gone").into_iter().map(text)), [""; 0]);
 }
 
@@ -285,7 +285,7 @@ fn a_restarted_client_is_not_mistaken_for_its_earlier_self() {
     learner.playback(PlaybackAction::Seek(turn.unwrap().at.plus(SHORT)));
     learner.act(Act::Reboot(B));
     let state = &learner.play.state;
-    let scene = state.show.cluster().scene(state.head.moment());
+    let scene = state.show().cluster().scene(state.head().moment());
     assert!(scene.clients.iter().all(|client| !client.is_woken));
 
     let run = learner.run();

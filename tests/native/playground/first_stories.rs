@@ -11,9 +11,10 @@ use lockscope_diagram::Shape;
 use lockscope_diagram::timing::Lengths;
 use lockscope_lesson::Lesson;
 use lockscope_playground::{Mode, Next, Play, Playground, Press};
-use lockscope_state::action::{PageAction, PlaybackAction};
-use lockscope_state::shown_run::simulated;
-use lockscope_state::{Action, Shown};
+use lockscope_state::Action;
+use lockscope_state::action::{PlaybackAction, StageAction};
+use lockscope_state::current_run::shown_run::simulated;
+use lockscope_state::stage::View;
 
 use super::guided_round::at_first_harm;
 use super::learner::{
@@ -49,7 +50,7 @@ fn with_comparison(text: &str) -> Rc<Playground> {
 fn stops(file: &Rc<Playground>, tab: usize) -> Vec<Play> {
     let play = Play::open(file, tab, Mode::Story).unwrap();
     let mut first =
-        Learner::of(play.after(Action::Page(PageAction::Resize { width: 531, height: 516 })));
+        Learner::of(play.after(Action::Stage(StageAction::Resize { width: 531, height: 516 })));
     first.watch(60_000.0);
     Vec::from_iter(
         std::iter::successors(Some(first.play), |play| Some(play.at_stop_after_press())).take(4),
@@ -59,16 +60,16 @@ fn stops(file: &Rc<Playground>, tab: usize) -> Vec<Play> {
 /// All text of the cluster, the steps and the sequence diagram.
 fn pictures(play: &Play) -> String {
     let (state, options) = (&play.state, play.options());
-    let cluster = state.show.cluster();
-    let marks = state.show.picture.marks.iter();
-    let shown = marks.filter(|mark| mark.has_appeared(state.head.at, &state.pending_events()));
+    let cluster = state.show().cluster();
+    let marks = state.show().picture.marks.iter();
+    let shown = marks.filter(|mark| mark.has_appeared(state.head().at, &state.pending_events()));
     let labels = shown.filter_map(|mark| match &mark.shape {
         Shape::Words(words) => Some(words.text.clone()),
         _ => None,
     });
     let markup = [
-        cluster.picture(state.head.moment(), &options),
-        cluster.steps(state.head.moment(), &options).unwrap(),
+        cluster.picture(state.head().moment(), &options),
+        cluster.steps(state.head().moment(), &options).unwrap(),
     ];
     Vec::from_iter(markup.iter().map(text).chain(labels)).join(" ").replace('\u{a0}', " ")
 }
@@ -84,7 +85,7 @@ fn the_shortest_harmful_pause_differs_by_at_most_a_second_between_the_tabs_and_t
 #[test]
 fn a_pause_takes_effect_just_before_the_write_whenever_it_is_pressed() {
     for tab in TABS {
-        let scripted = stops(&file(), tab)[1].state.show.hash();
+        let scripted = stops(&file(), tab)[1].state.show().hash();
         for millis in (50..3_200).step_by(350) {
             let mut learner = Learner::guided(tab);
             learner.playback(PlaybackAction::Pause);
@@ -99,7 +100,7 @@ fn a_pause_takes_effect_just_before_the_write_whenever_it_is_pressed() {
 fn a_writes_before_it_learns_anything() {
     for tab in TABS {
         let learner = at_first_harm(tab);
-        let (run, seen) = (learner.run(), learner.play.state.head.moment().count());
+        let (run, seen) = (learner.run(), learner.play.state.head().moment().count());
         let notes = run.record.events[..seen].iter().filter_map(|event| event.note());
         assert!(!notes.into_iter().any(|note| matches!(note, Testimony::Doubt(..))), "tab {tab}");
         let shown = pictures(&learner.play);
@@ -132,7 +133,7 @@ fn the_wires_of_a_first_story_carry_no_command() {
         while !learner.play.is_scenario_over() {
             let state = &learner.play.state;
             let picture =
-                state.show.cluster().picture(state.head.moment(), &learner.play.options());
+                state.show().cluster().picture(state.head().moment(), &learner.play.options());
             labels.extend(with_class(&picture, "pill-words").into_iter().map(text));
             if learner.is_playing() {
                 learner.watch(FRAME_MILLIS);
@@ -150,7 +151,8 @@ fn the_wires_of_a_first_story_carry_no_command() {
 #[test]
 fn an_expired_znode_stays_crossed_out_while_its_client_does_not_know() {
     for play in &stops(&file(), ZOOKEEPER)[1..] {
-        let picture = play.state.show.cluster().picture(play.state.head.moment(), &play.options());
+        let picture =
+            play.state.show().cluster().picture(play.state.head().moment(), &play.options());
         let gone = Vec::from_iter(with_class(&picture, "is-gone").into_iter().map(text));
         assert!(matches!(&gone[..], [only] if only.starts_with("lock-0")), "{gone:?}");
     }
@@ -237,14 +239,18 @@ fn one_press_tries_the_same_pause_on_another_lock() {
     let length = lost.finished_pause().unwrap();
     for tab in [LEASE, REDLOCK] {
         let other = Learner::guided(tab).play;
-        let tried = Learner::of(other.with_pause_of(&lost.with_picture(Shown::Timing)).unwrap());
+        let tried = Learner::of(
+            other
+                .with_pause_of(&lost.after(Action::Stage(StageAction::Tab(View::Timing))))
+                .unwrap(),
+        );
         assert_eq!(tried.run().hash(), paused_before_write(&file.lesson, tab, length).hash());
         assert!(
             tried.words().starts_with("You paused A for 12.66 s. B’s $20 is gone."),
             "{}",
             tried.words()
         );
-        assert!(tried.play.state.timing().is_shown);
+        assert!(tried.play.state.stage.view() == View::Timing);
         let fenced = Learner::of(other.with_pause_of(rejected).unwrap());
         assert!(fenced.words().contains("stale write is rejected"), "{}", fenced.words());
     }
@@ -262,9 +268,10 @@ fn each_storys_pause_erases_the_same_deposit_on_the_other_locks() {
 #[test]
 fn a_link_records_the_choice_of_picture() {
     let play = at_first_harm(LEASE).play;
-    for choice in [Shown::Both, Shown::Cluster, Shown::Diagram, Shown::Timing] {
-        let reopened = opened(&file(), &play.with_picture(choice).link()).play;
-        assert_eq!(reopened.state.shown_picture(Some(Shown::Both)), choice);
-        assert_eq!(reopened.state.notices.notes, [""; 0]);
+    for choice in [View::Both, View::Cluster, View::Diagram, View::Timing] {
+        let reopened =
+            opened(&file(), &play.after(Action::Stage(StageAction::Tab(choice))).link()).play;
+        assert_eq!(reopened.state.shown_picture(Some(View::Both)), choice);
+        assert_eq!(reopened.state.page.link_notes(), [""; 0]);
     }
 }

@@ -4,9 +4,9 @@ use lockscope_core::sim::EventId;
 use lockscope_diagram::timing::Outcome;
 use lockscope_diagram::{Mark, Shape};
 use lockscope_playground::Press;
-use lockscope_state::action::{PageAction, PlaybackAction, SelectAction};
-use lockscope_state::playhead::StepSize;
-use lockscope_state::script::Content;
+use lockscope_state::action::{PlaybackAction, SelectAction, StageAction};
+use lockscope_state::stage::StepSize;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State};
 
 use super::learner::{FILE, LEASE, Learner, REDLOCK, TABS, ZOOKEEPER, parsed};
@@ -14,7 +14,7 @@ use crate::support::lessons;
 use crate::ui::support::{next_slide, opened};
 
 /// The diagram's box beside the cluster, in a window of 1366 by 650 pixels.
-const LAPTOP: Action = Action::Page(PageAction::Resize { width: 531, height: 516 });
+const LAPTOP: Action = Action::Stage(StageAction::Resize { width: 531, height: 516 });
 const CORE: [&str; 6] = [
     "lease-expiration",
     "fencing-tokens",
@@ -26,12 +26,12 @@ const CORE: [&str; 6] = [
 
 fn rows(state: &State) -> Vec<String> {
     let (texts, pending) = (state.story_rows().texts.iter(), state.pending_events());
-    texts.filter_map(|text| Some(text.words(state.head.at, &pending)?.into())).collect()
+    texts.filter_map(|text| Some(text.words(state.head().at, &pending)?.into())).collect()
 }
 
 /// How many rows have scrolled away at the top.
 fn hidden_rows(state: &State) -> usize {
-    let least = state.news().map_or(0, |news| state.least_offset(news, state.stage.height));
+    let least = state.news().map_or(0, |news| state.least_offset(news, state.stage.size().height));
     let offset = if least > 0 { state.resting_offset(least) } else { return 0 };
     state.story_rows().count_above(offset + state.covered_by_header(offset) - 7)
 }
@@ -39,7 +39,7 @@ fn hidden_rows(state: &State) -> usize {
 /// What is wrong at a stop. The words speak of the rows since the event `since`.
 fn flaws(state: &State, since: u32, place: &str) -> Vec<String> {
     let (story, pending) = (state.story_rows(), state.pending_events());
-    let names = story.folds.iter().filter_map(|fold| fold.name(state.head.at, &pending));
+    let names = story.folds.iter().filter_map(|fold| fold.name(state.head().at, &pending));
     let mut flaws = Vec::from_iter(names.filter(|name| !name.contains(" gives ")));
     let earlier =
         story.top_from(EventId(since + 1)).map_or(usize::MAX, |top| story.count_above(top - 3));
@@ -67,9 +67,10 @@ fn stops(mut learner: Learner) -> Vec<Learner> {
 fn each_first_story_ends_with_few_rows_that_are_all_in_sight() {
     for tab in TABS {
         let last = stops(Learner::guided(tab)).pop().unwrap().play.state;
-        let crosses_bars =
-            |mark: &Mark| matches!(mark.shape, Shape::Backing { .. }) && mark.from <= last.head.at;
-        assert!(!last.show.picture.marks.iter().any(crosses_bars), "{:#?}", rows(&last));
+        let crosses_bars = |mark: &Mark| {
+            matches!(mark.shape, Shape::Backing { .. }) && mark.from <= last.head().at
+        };
+        assert!(!last.show().picture.marks.iter().any(crosses_bars), "{:#?}", rows(&last));
         assert!(rows(&last).len() <= 14 && hidden_rows(&last) == 0, "{:#?}", rows(&last));
     }
     let last = |tab| rows(&stops(Learner::guided(tab)).pop().unwrap().play.state);
@@ -95,7 +96,7 @@ fn each_stop_of_each_scenario_shows_its_new_rows_and_the_result_of_each_fold() {
         for (index, stop) in stops(learner).iter().enumerate() {
             let state = &stop.play.state;
             all.extend(flaws(state, since, &format!("{name}, stop {}", index + 1)));
-            since = state.head.event.unwrap();
+            since = state.head().event.unwrap();
         }
     }
     assert_eq!(all, [""; 0]);
@@ -109,8 +110,8 @@ fn each_part_of_each_core_lesson_does_the_same() {
         while state.slide().content != Content::End {
             let next = next_slide(&state);
             let goes_on = next.slide().variant == state.slide().variant;
-            let since = state.head.event.filter(|_| goes_on).or(next.head.event).unwrap_or(0);
-            let place = format!("{} {}", next.lesson.id, next.slide().content.id(&next.lesson));
+            let since = state.head().event.filter(|_| goes_on).or(next.head().event).unwrap_or(0);
+            let place = format!("{} {}", next.lesson().id, next.slide().content.id(next.lesson()));
             if next.slide().content != Content::End {
                 all.extend(flaws(&next, since, &place));
             }
@@ -146,13 +147,16 @@ fn a_fold_opens_on_a_press_and_on_a_step_and_while_a_story_teaches_its_calls() {
 
 #[test]
 fn a_stage_without_a_diagram_lays_none_out_until_it_is_needed() {
-    let mut learner = Learner::of(Learner::free(ZOOKEEPER).play.with_diagram_hidden(true));
+    let mut learner = Learner::of(
+        Learner::free(ZOOKEEPER).play.after(Action::Stage(StageAction::RoomForBoth(false))),
+    );
     learner.press(Press::AddClient);
-    let has_picture = |play: &lockscope_playground::Play| !play.state.show.picture.marks.is_empty();
+    let has_picture =
+        |play: &lockscope_playground::Play| !play.state.show().picture.marks.is_empty();
     assert!(!has_picture(&learner.play));
     let step = Action::Playback(PlaybackAction::Step(StepSize::Event, true));
-    let switch = Action::Select(SelectAction::View(lockscope_state::model::View::Diagram));
-    assert!(has_picture(&learner.play.with_diagram_hidden(false)));
+    let switch = Action::Stage(StageAction::Front(lockscope_state::stage::View::Diagram));
+    assert!(has_picture(&learner.play.after(Action::Stage(StageAction::RoomForBoth(true)))));
     assert!(has_picture(&learner.play.after(step)) && has_picture(&learner.play.after(switch)));
 }
 

@@ -8,8 +8,8 @@ use lockscope_core::sim::{Micros, MsgId};
 use lockscope_playground::words;
 use lockscope_state::Action;
 use lockscope_state::action::{DragAction, PlaybackAction};
-use lockscope_state::model::{Field, Number};
-use lockscope_state::playhead::StepSize;
+use lockscope_state::current_run::{Field, Number};
+use lockscope_state::stage::StepSize;
 
 use super::learner::{Learner, REDLOCK, TABS, read};
 use super::links::opened;
@@ -53,7 +53,7 @@ fn check_caption(
     pressed: &Pressed,
     seen: &mut [usize; 2],
 ) -> Result<(), String> {
-    let (run, head) = (learner.run(), learner.play.state.head);
+    let (run, head) = (learner.run(), learner.play.state.head());
     if words(&learner.play).is_written {
         return Ok(());
     }
@@ -90,15 +90,18 @@ fn play(seed: u64, seen: &mut [usize; 2]) -> Result<(), String> {
         let before = learner.play.state.run_key();
         let press = press_at_random(&mut learner, &mut draw);
         if learner.play.state.run_key() != before {
-            let at = learner.play.state.head.at;
+            let at = learner.play.state.head().at;
             pressed = expected_words(&learner, &press).map(|words| Pressed { words, at });
         } else if press.starts_with("seek") {
             pressed = None;
         }
         for _ in 0..3 {
             let state = &learner.play.state;
-            let place =
-                format!("SEED={seed}, at {} with {:?}, after {press}", state.head.at, state.edits);
+            let place = format!(
+                "SEED={seed}, at {} with {:?}, after {press}",
+                state.head().at,
+                state.edits()
+            );
             let checked =
                 pressed.iter().try_for_each(|pressed| check_caption(&learner, pressed, seen));
             checked.map_err(|fault| format!("{fault}\n{place}"))?;
@@ -114,10 +117,10 @@ fn views_agree_on_the_way_back(mut learner: Learner) -> Result<(), String> {
     for _ in 0..40 {
         learner.playback(PlaybackAction::Step(StepSize::Event, false));
         let (state, said) = (&learner.play.state, learner.words());
-        let (cluster, pending) = (state.show.cluster(), state.pending_events());
+        let (cluster, pending) = (state.show().cluster(), state.pending_events());
         let texts = state.story_rows().texts.iter();
-        let rows = Vec::from_iter(texts.filter_map(|text| text.words(state.head.at, &pending)));
-        let scene = cluster.scene(state.head.moment());
+        let rows = Vec::from_iter(texts.filter_map(|text| text.words(state.head().at, &pending)));
+        let scene = cluster.scene(state.head().moment());
         for client in &scene.clients {
             let is_fault = |row: &&&str| {
                 let fault = row.strip_prefix(&client.name).unwrap_or_default();
@@ -126,13 +129,16 @@ fn views_agree_on_the_way_back(mut learner: Learner) -> Result<(), String> {
             let is_paused = rows.iter().rfind(is_fault).is_some_and(|row| row.contains(" pauses"));
             let is_named = said.starts_with(&format!("You paused {}.", client.name));
             if is_paused != client.condition.halt.is_some() || is_named && !is_paused {
-                return Err(format!("{} at {}: {said}\n{rows:#?}", client.name, state.head.at));
+                return Err(format!("{} at {}: {said}\n{rows:#?}", client.name, state.head().at));
             }
         }
-        let settled = cluster.scene(Moment::at(&state.show.run, state.head.at));
+        let settled = cluster.scene(Moment::at(&state.show().run, state.head().at));
         let names_links = said.starts_with("You cut") || said.starts_with("You healed");
         if names_links && scene.sides.cuts != settled.sides.cuts {
-            return Err(format!("the cluster has a part of the cut at {}: {said}", state.head.at));
+            return Err(format!(
+                "the cluster has a part of the cut at {}: {said}",
+                state.head().at
+            ));
         }
     }
     Ok(())
@@ -168,13 +174,13 @@ fn a_message_that_is_delivered_at_once_is_still_the_last_action() {
 #[test]
 fn a_scenarios_delay_is_not_the_learners_after_its_length_has_changed() {
     let has_delay = |learner: &Learner| {
-        learner.play.state.edits.first().is_some_and(|edit| edit.starts_with("delay"))
+        learner.play.state.edits().first().is_some_and(|edit| edit.starts_with("delay"))
     };
     let mut learner = Learner::in_each_scenario().into_iter().find(has_delay).unwrap();
     let field = Field::Edit(Number { edit: 0, span: EditNumber::Length });
     learner.send(Action::Drag(DragAction::Type(field.clone(), "2s".into())));
     learner.send(Action::Drag(DragAction::Enter(field)));
-    assert!(learner.play.state.edits[0].ends_with(" by 2s"));
+    assert!(learner.play.state.edits()[0].ends_with(" by 2s"));
     learner.playback(PlaybackAction::Seek(Micros::from_secs(1)));
     assert!(!learner.words().contains("You held back"), "{}", learner.words());
 }

@@ -5,7 +5,7 @@ use lockscope_core::sim::{Micros, ProcId};
 use lockscope_playground::Press;
 use lockscope_state::Action;
 use lockscope_state::action::{DragAction, EditAction, PlaybackAction};
-use lockscope_state::model::Field;
+use lockscope_state::current_run::Field;
 
 use super::guided_round::at_first_harm;
 use super::learner::{A, B, LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
@@ -27,7 +27,7 @@ fn any_partition_is_one_edit_with_two_sides_and_one_press_heals_every_link() {
             nodes.iter().copied().filter(|_| draw(1) == 0).fold(Side::default(), Side::toggled);
         let Some((own, rest)) = side.split(&learner.run()) else { continue };
         let assert_cut = |learner: &Learner, side: Side| {
-            let world = learner.play.state.show.world(learner.play.state.head);
+            let world = learner.play.state.show().world(learner.play.state.head());
             for (one, other) in
                 nodes.iter().flat_map(|one| nodes.iter().map(|other| (*one, *other)))
             {
@@ -38,13 +38,13 @@ fn any_partition_is_one_edit_with_two_sides_and_one_press_heals_every_link() {
                 );
             }
         };
-        let before = learner.play.state.edits.len();
+        let before = learner.play.state.edits().len();
         learner.act(Act::Partition(side));
         assert_cut(&learner, side);
         let state = &learner.play.state;
-        let shown = &state.show.cluster().scene(state.head.moment()).sides.cut_off;
+        let shown = &state.show().cluster().scene(state.head().moment()).sides.cut_off;
         assert!(
-            [own, rest].contains(shown) && state.edits.len() == before + 1,
+            [own, rest].contains(shown) && state.edits().len() == before + 1,
             "SEED={seed}: {shown:?}"
         );
         learner.act(Act::Isolate(nodes[draw(nodes.len() as u64 - 1) as usize]));
@@ -68,7 +68,7 @@ fn the_two_sides_outlast_a_new_client_an_isolated_one_and_a_further_cut() {
         learner.press(Press::AddClient);
         let sides = |learner: &Learner| {
             let state = &learner.play.state;
-            let own = state.show.cluster().scene(state.head.moment()).sides.clone();
+            let own = state.show().cluster().scene(state.head().moment()).sides.clone();
             (own.cut_off, own.isolated)
         };
         assert_eq!(sides(&learner), (vec![A, find(&learner)], vec![]));
@@ -93,7 +93,7 @@ fn without_a_leader_no_deleted_znode_comes_back() {
     for second in 18..22 {
         learner.playback(PlaybackAction::Seek(Micros::from_secs(second)));
         let state = &learner.play.state;
-        let scene = state.show.cluster().scene(state.head.moment());
+        let scene = state.show().cluster().scene(state.head().moment());
         let first = scene.servers[0].queues[0].1.iter().find(|entry| entry.gone.is_none());
         assert_ne!(first.unwrap().label, "lock-0", "at {second} s");
     }
@@ -105,7 +105,7 @@ fn a_waiter_that_a_restart_has_taken_from_the_queue_says_so() {
     learner.playback(PlaybackAction::Seek(Micros::from_millis(700)));
     let notes = |learner: &Learner| {
         let state = &learner.play.state;
-        state.show.cluster().scene(state.head.moment()).clients[1].condition.notes.clone()
+        state.show().cluster().scene(state.head().moment()).clients[1].condition.notes.clone()
     };
     assert_eq!(notes(&learner), [""; 0]);
     learner.act(Act::Reboot(learner.run().names().find("lock-service").unwrap()));
@@ -118,7 +118,7 @@ fn a_follower_is_cut_off_from_the_other_follower_too_and_its_menu_heals_that() {
     let mut learner = Learner::free(ZOOKEEPER);
     let [one, other] = ["zk-a", "zk-b"].map(|id| learner.run().names().find(id).unwrap());
     learner.act(Act::Isolate(one));
-    assert!(learner.play.state.show.world(learner.play.state.head).is_cut(one, other));
+    assert!(learner.play.state.show().world(learner.play.state.head()).is_cut(one, other));
     assert!(learner.buttons(Some(one)).iter().any(|(_, act)| *act == Act::Rejoin(one)));
 }
 
@@ -145,15 +145,15 @@ fn faults_of_one_stopped_instant_share_its_time() {
 fn a_press_in_the_past_replaces_the_later_ones_and_undo_brings_them_back() {
     for tab in TABS {
         let mut learner = at_first_harm(tab);
-        let before = (learner.play.state.edits.clone(), learner.now, learner.words());
+        let before = (learner.play.state.edits().to_vec(), learner.now, learner.words());
         learner.playback(PlaybackAction::Seek(Micros::from_millis(10)));
         learner.act(Act::Crash(B));
         let own =
-            Vec::from_iter(learner.play.state.edits.iter().filter(|own| own.starts_with("at")));
+            Vec::from_iter(learner.play.state.edits().iter().filter(|own| own.starts_with("at")));
         assert!(matches!(own[..], [only] if only.ends_with("kill client-b")), "{own:?}");
         learner.send(Action::Edit(EditAction::Undo));
         learner.playback(PlaybackAction::Seek(before.1));
-        assert_eq!((learner.play.state.edits.clone(), learner.now, learner.words()), before);
+        assert_eq!((learner.play.state.edits().to_vec(), learner.now, learner.words()), before);
     }
 }
 

@@ -12,7 +12,7 @@ use lockscope_lesson::Lesson;
 use lockscope_playground::{Mode, Play, Playground, Press, words};
 use lockscope_state::Action;
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::progress::Progress;
+use lockscope_state::stage::progress::Progress;
 
 use crate::cluster::support::buttons;
 
@@ -57,7 +57,7 @@ pub struct Learner {
 
 impl Learner {
     pub fn of(play: Play) -> Learner {
-        Learner { now: play.state.head.at, play, last_act: None, progress: None }
+        Learner { now: play.state.head().at, play, last_act: None, progress: None }
     }
 
     pub fn guided(tab: usize) -> Learner {
@@ -82,11 +82,11 @@ impl Learner {
     }
 
     pub fn run(&self) -> Rc<Run> {
-        self.play.state.show.run.clone()
+        self.play.state.show().run.clone()
     }
 
     pub fn is_playing(&self) -> bool {
-        self.play.state.playback.playing
+        self.play.state.playback().playing
     }
 
     pub fn send(&mut self, action: Action) {
@@ -110,7 +110,7 @@ impl Learner {
     pub fn buttons(&self, menu: Option<ProcId>) -> Vec<(String, Act)> {
         let (state, options) = (&self.play.state, self.play.options());
         let options = lockscope_cluster::Options { menu, ..options };
-        buttons(&state.show.cluster().picture(state.head.moment(), &options))
+        buttons(&state.show().cluster().picture(state.head().moment(), &options))
     }
 
     /// Presses the button with this name.
@@ -173,7 +173,7 @@ impl Learner {
     /// What the balance lacks of the deposits that the storage has accepted so far.
     pub fn missing_money(&self) -> i64 {
         let (run, mut missing, mut balance) = (self.run(), 0, 100);
-        let count = self.play.state.head.event.map_or(0, |event| event as usize + 1);
+        let count = self.play.state.head().event.map_or(0, |event| event as usize + 1);
         let mut read = vec![0; run.names().nodes.len()];
         for event in &run.record.events[..count] {
             match event.note() {

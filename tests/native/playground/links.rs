@@ -33,7 +33,7 @@ fn a_damaged_link_says_so() {
         "#/play?edits=no+edit",
         "#/play?run=base~soon",
     ] {
-        assert_ne!(opened(&file, damaged).play.state.notices.notes, [""; 0], "{damaged}");
+        assert_ne!(opened(&file, damaged).play.state.page.link_notes(), [""; 0], "{damaged}");
     }
     assert!(opened(&file, "#/play?time=9h").now <= Micros::from_secs(120));
 }
@@ -44,7 +44,7 @@ fn a_link_of_version_0_3_0_opens_its_run_on_the_first_edition() {
     assert_eq!(Linked::read(link).unwrap().edition(), Some(1));
     let learner = opened(&read(FIRST_EDITION).unwrap(), link);
     assert!(learner.words().ends_with("The changes do not affect this run."));
-    assert_eq!((learner.now, learner.play.state.edits.len()), (Micros(11_784_024), 1));
+    assert_eq!((learner.now, learner.play.state.edits().len()), (Micros(11_784_024), 1));
 }
 
 #[test]

@@ -55,8 +55,8 @@ fn press_a_button(learner: &mut Learner, draw: Draw) -> String {
     learner.act(act);
     assert!(before.is_playing() || is_asked || !learner.is_playing(), "{name} starts time");
     if !matches!(act, Act::Hold(_) | Act::Lose(_)) {
-        assert!(learner.now >= before.play.state.head.at, "{name} goes back in time");
-        let since = before.play.state.head.at;
+        assert!(learner.now >= before.play.state.head().at, "{name} goes back in time");
+        let since = before.play.state.head().at;
         assert!(
             history(&learner.run(), since) == history(&before.run(), since),
             "{name} changes the past"
@@ -77,7 +77,7 @@ pub fn press_at_random(learner: &mut Learner, draw: Draw) -> String {
         1 => {
             let side = (0..3).map(|_| ProcId(draw(5) as u16)).fold(Side::default(), Side::toggled);
             let state = &learner.play.state;
-            let has_cuts = state.show.cluster().scene(state.head.moment()).has_cuts;
+            let has_cuts = state.show().cluster().scene(state.head().moment()).has_cuts;
             let act = if has_cuts { Act::HealAll } else { Act::Partition(side) };
             learner.act(act);
             return format!("{act:?}");
@@ -119,23 +119,23 @@ pub fn press_at_random(learner: &mut Learner, draw: Draw) -> String {
 fn check_words(learner: &Learner, seen: &mut Seen) -> Result<(), String> {
     let (run, state, words) = (learner.run(), &learner.play.state, learner.words());
     // Within one instant the world has no state to compare with.
-    if Moment::at(&run, state.head.at).event != state.head.event {
+    if Moment::at(&run, state.head().at).event != state.head().event {
         return Ok(());
     }
     let reality = Reality {
         is_stopped: !learner.is_playing(),
         is_checking: learner.play.is_checking(),
-        ..Reality::at(&run, state.head.moment())
+        ..Reality::at(&run, state.head().moment())
     };
     if words.is_empty() || words.chars().count() > MOST_LETTERS {
         return Err(format!("the caption does not fit: {words}"));
     }
-    let said = state.notices.notice.map_or(words.as_str(), |notice| words.trim_end_matches(notice));
+    let said = state.page.notice().map_or(words.as_str(), |notice| words.trim_end_matches(notice));
     // A scenario's own words have their assertions, and `steps.rs` checks those of a step.
-    if !lockscope_playground::words(&learner.play).is_written && !state.stage.stepped {
+    if !lockscope_playground::words(&learner.play).is_written && !state.stage.stepped() {
         check_sentences(&reality, said, seen)?;
     }
-    let scene = state.show.cluster().scene(state.head.moment());
+    let scene = state.show().cluster().scene(state.head().moment());
     // A leader may crash before its followers have its last change.
     let is_whole = |server: &&Server| server.members.iter().all(|own| !own.condition.is_down);
     for server in scene.servers.iter().filter(is_whole) {
@@ -143,7 +143,7 @@ fn check_words(learner: &Learner, seen: &mut Seen) -> Result<(), String> {
     }
     check_clients(&scene, &run, &reality.world);
     // Cards and verdict cost more to check than the caption, so a run that plays gets samples.
-    if learner.is_playing() && state.head.event.is_some_and(|event| event % 4 > 0) {
+    if learner.is_playing() && state.head().event.is_some_and(|event| event % 4 > 0) {
         return Ok(());
     }
     check_surfaces(state, &reality, seen)
@@ -154,13 +154,13 @@ fn play_at_random(seed: u64, seen: &mut Seen) -> Result<(), String> {
     let mut learner = Learner::guided(seed as usize % TABS.len());
     for _ in 0..PRESSES {
         presses.push(press_at_random(&mut learner, &mut draw));
-        let pressed = (learner.run().hash(), learner.play.state.head.at);
+        let pressed = (learner.run().hash(), learner.play.state.head().at);
         for _ in 0..3 {
             let state = &learner.play.state;
             let place = format!(
                 "SEED={seed}, at {} with {:?}, after {:?}",
-                state.head.at,
-                state.edits,
+                state.head().at,
+                state.edits(),
                 presses.last()
             );
             check_words(&learner, seen).map_err(|fault| format!("{fault}\n{place}"))?;
@@ -170,8 +170,12 @@ fn play_at_random(seed: u64, seen: &mut Seen) -> Result<(), String> {
     }
     let (link, state) = (learner.play.link(), &learner.play.state);
     let opened = opened(&file(), &link);
-    assert_eq!(opened.play.state.notices.notes, [""; 0], "{link}");
-    assert_eq!((opened.run().hash(), opened.now), (learner.run().hash(), state.head.at), "{link}");
+    assert_eq!(opened.play.state.page.link_notes(), [""; 0], "{link}");
+    assert_eq!(
+        (opened.run().hash(), opened.now),
+        (learner.run().hash(), state.head().at),
+        "{link}"
+    );
     assert!(!opened.is_playing());
     Ok(())
 }
@@ -194,7 +198,7 @@ fn press_any_control(seed: u64, seen: &mut Seen) -> Result<(), String> {
     }
     for _ in 0..PRESSES {
         let place = |name: &str, learner: &Learner| {
-            format!("SEED={seed}, {name} at {} with {:?}", learner.now, learner.play.state.edits)
+            format!("SEED={seed}, {name} at {} with {:?}", learner.now, learner.play.state.edits())
         };
         check_words(&learner, seen)
             .and_then(|()| check_bubbles(&learner))
@@ -228,8 +232,8 @@ fn random_presses_keep_the_sequence_diagram_true() {
             (stream(seed, 2), Learner::guided(seed as usize % TABS.len()));
         for width in [620, 390, 1200].into_iter().cycle().take(PRESSES) {
             press_at_random(&mut learner, &mut draw);
-            let name = format!("SEED={seed}, at {width} px with {:?}", learner.play.state.edits);
-            assert_true_at(&learner.play.state.show.run, width, &name);
+            let name = format!("SEED={seed}, at {width} px with {:?}", learner.play.state.edits());
+            assert_true_at(&learner.play.state.show().run, width, &name);
             learner.watch(draw(5000) as f64);
         }
     }
@@ -242,28 +246,28 @@ fn press_in_lesson(lesson: &Lesson, seed: u64, seen: &mut Seen) -> Result<(), St
     let mut state = State::open(lesson.clone(), &Destination::default()).expect("it opens");
     for _ in 0..5 {
         let wait = [500_000, 2_000_000, 15_000_000][draw(2) as usize];
-        state = seek(&state, state.head.at.0 + 1 + draw(wait));
-        let node = ProcId(draw(state.show.run.names().nodes.len() as u64 - 1) as u16);
+        state = seek(&state, state.head().at.0 + 1 + draw(wait));
+        let node = ProcId(draw(state.show().run.names().nodes.len() as u64 - 1) as u16);
         let menu = (draw(3) == 0).then_some(node);
         let side = (draw(3) == 0).then(Side::default);
         let options = Options { menu, side, controls: Controls::All, ..Options::default() };
-        let mut all = buttons(&state.show.cluster().picture(state.head.moment(), &options));
+        let mut all = buttons(&state.show().cluster().picture(state.head().moment(), &options));
         all.retain(|(_, act)| !matches!(act, Act::Menu(_) | Act::Choose(_)));
         if all.is_empty() {
             continue;
         }
         state =
-            state.after(Action::Hand(all[draw(all.len() as u64 - 1) as usize].1, state.head.at));
-        let run = state.show.run.clone();
+            state.after(Action::Hand(all[draw(all.len() as u64 - 1) as usize].1, state.head().at));
+        let run = state.show().run.clone();
         let mut any = || run.record.events[draw(run.record.events.len() as u64 - 1) as usize].at;
         for at in [any(), any(), any(), run.end] {
             let moment = seek(&state, at.0.max(1));
-            let reality = Reality::at(&moment.show.run, moment.head.moment());
-            let caption = moment.show.cluster().caption(moment.head.moment());
+            let reality = Reality::at(&moment.show().run, moment.head().moment());
+            let caption = moment.show().cluster().caption(moment.head().moment());
             check_sentences(&reality, &format!("{} {}", caption.title, caption.text), seen)
                 .and_then(|()| check_surfaces(&moment, &reality, seen))
                 .map_err(|fault| {
-                    format!("{fault}\nSEED={seed}, {} at {at} with {:?}", lesson.id, state.edits)
+                    format!("{fault}\nSEED={seed}, {} at {at} with {:?}", lesson.id, state.edits())
                 })?;
         }
     }

@@ -3,9 +3,10 @@
 use lockscope_cluster::{Act, RowFault};
 use lockscope_core::sim::{Micros, What};
 use lockscope_playground::Press;
-use lockscope_state::action::{DragAction, PlaybackAction, SelectAction};
-use lockscope_state::model::{Field, Number, View};
-use lockscope_state::row_menu::fault_groups;
+use lockscope_state::action::{DragAction, PlaybackAction, SelectAction, StageAction};
+use lockscope_state::current_run::{Field, Number};
+use lockscope_state::stage::View;
+use lockscope_state::stage::row_menu::fault_groups;
 use lockscope_state::{Action, State};
 
 use super::learner::{LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
@@ -16,14 +17,14 @@ pub fn offered(state: &State) -> Vec<(String, Act)> {
     let (mut all, plays) = (Vec::new(), !state.is_stopped_by_learner());
     let mut state = state.after(Action::Playback(PlaybackAction::Pause));
     let folds = state.story_rows().folds.iter();
-    let past = folds.filter(|fold| Some(fold.event().0) <= state.head.event);
+    let past = folds.filter(|fold| Some(fold.event().0) <= state.head().event);
     // A fold has to be opened first. A few are enough, because each needs a new layout.
     for fold in Vec::from_iter(past.rev().take(2).map(|fold| fold.event().0)) {
         state = state.after(Action::Select(SelectAction::Event(fold)));
     }
     for text in &state.story_rows().texts {
-        let Some(row) = text.words(state.head.at, &state.pending_events()) else { continue };
-        for group in fault_groups(&state.show.run, &text.exchanges, 0) {
+        let Some(row) = text.words(state.head().at, &state.pending_events()) else { continue };
+        for group in fault_groups(&state.show().run, &text.exchanges, 0) {
             for (words, fault) in group.choices {
                 all.push((format!("{row} | {} {words}", group.verb), Act::AtRow { fault, plays }));
             }
@@ -109,7 +110,7 @@ fn any_fault_strikes_its_row_and_leads_to_a_stop() {
 fn each_length_of_the_shortest_pause_gets_its_answer_and_the_question_stays() {
     let mut learner =
         Learner::of(Learner::guided(LEASE).play.in_scenario("base.shortest-pause").unwrap());
-    learner.send(Action::Select(SelectAction::View(View::Diagram)));
+    learner.send(Action::Stage(StageAction::Front(View::Diagram)));
     let field = Field::Edit(Number { edit: 0, span: lockscope_core::run::EditNumber::Length });
     for (length, wanted) in
         [("8s", "The pause of 8 s has done no harm"), ("11s", "is gone"), ("2s", "no harm")]

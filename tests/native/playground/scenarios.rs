@@ -5,7 +5,7 @@ use lockscope_core::sim::Micros;
 use lockscope_diagram::{Mark, Shape};
 use lockscope_playground::{Mode, Play, Press, words};
 use lockscope_state::Action;
-use lockscope_state::action::{PageAction, PlaybackAction};
+use lockscope_state::action::{PlaybackAction, StageAction};
 
 use super::guided_round::{fence, follow_the_guide};
 use super::learner::{FILE, LEASE, Learner, REDLOCK, SECOND_EDITION, TABS, ZOOKEEPER, file, read};
@@ -59,9 +59,9 @@ fn each_stop_is_reached_by_buttons_by_clicker_and_by_link_and_the_clicker_takes_
 /// The words of the sequence diagram that are in view.
 fn diagram(learner: &Learner) -> String {
     let state = &learner.play.state;
-    let offset = state.least_offset(state.news().unwrap(), state.stage.height).max(0);
-    let shown = state.show.picture.marks.iter().filter(|mark| {
-        mark.has_appeared(state.head.at, &state.pending_events())
+    let offset = state.least_offset(state.news().unwrap(), state.stage.size().height).max(0);
+    let shown = state.show().picture.marks.iter().filter(|mark| {
+        mark.has_appeared(state.head().at, &state.pending_events())
             && mark.bounds.top >= offset + state.covered_by_header(offset)
     });
     let words = shown.filter_map(|mark| match &mark.shape {
@@ -74,7 +74,7 @@ fn diagram(learner: &Learner) -> String {
 /// A scenario at one of its stops, with the diagram of a window of 1280 by 720 pixels.
 fn at_stop(tab: usize, name: &str, stop: usize) -> Learner {
     let mut learner = Learner::of(Learner::guided(tab).play.in_scenario(name).unwrap());
-    learner.send(Action::Page(PageAction::Resize { width: 555, height: 460 }));
+    learner.send(Action::Stage(StageAction::Resize { width: 555, height: 460 }));
     learner.watch(60_000.0);
     (1..stop).for_each(|_| obey(&mut learner));
     learner
@@ -111,7 +111,7 @@ fn the_rows_that_explain_a_stop_are_in_view() {
 #[test]
 fn a_bar_that_a_fault_ends_is_drawn_although_its_beginning_is_folded() {
     for (name, stop) in [("redlock.node-forgets", 4), ("redlock.clock-jumps", 3)] {
-        let picture = at_stop(REDLOCK, name, stop).play.state.show.picture.clone();
+        let picture = at_stop(REDLOCK, name, stop).play.state.show().picture.clone();
         let redis_3 = picture.lanes[2].x;
         let is_first_key = |mark: &Mark| {
             matches!(mark.shape, Shape::Truth { area } if (area.left..area.right).contains(&redis_3))

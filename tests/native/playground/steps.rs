@@ -6,7 +6,7 @@ use lockscope_cluster::{Cluster, Moment, Options};
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::playhead::StepSize;
+use lockscope_state::stage::StepSize;
 
 use super::learner::{LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
 use crate::cluster::support::text;
@@ -61,12 +61,12 @@ fn stepping_says_what_each_call_of_a_waiter_is_for() {
 fn back_undoes_a_step() {
     for mut learner in TABS.map(from_the_start) {
         for _ in 0..20 {
-            let before = learner.play.state.head;
+            let before = learner.play.state.head();
             learner.playback(PlaybackAction::Step(StepSize::Event, true));
             let mut back = learner.clone();
             back.playback(PlaybackAction::Step(StepSize::Event, false));
-            assert!(learner.play.state.head.event > before.event && !learner.is_playing());
-            assert_eq!(back.play.state.head, before);
+            assert!(learner.play.state.head().event > before.event && !learner.is_playing());
+            assert_eq!(back.play.state.head(), before);
         }
     }
 }

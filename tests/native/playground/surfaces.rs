@@ -48,14 +48,14 @@ pub fn check_sentences(reality: &Reality, words: &str, seen: &mut Seen) -> Resul
 
 /// Checks the cards, the line that names the holder, and the verdict.
 pub fn check_surfaces(state: &State, reality: &Reality, seen: &mut Seen) -> Result<(), String> {
-    let picture = state.show.cluster().picture(state.head.moment(), &Options::default());
+    let picture = state.show().cluster().picture(state.head().moment(), &Options::default());
     for card in with_class(&picture, "client-card") {
         let node = ProcId(attribute(card, "data-node").unwrap().parse().unwrap());
         if !is_card_true(card, node, reality) {
             return Err(format!("untrue card: {}", text(card)));
         }
     }
-    let Some(event) = state.head.event else { return Ok(()) };
+    let Some(event) = state.head().event else { return Ok(()) };
     check_sentences(reality, &narrate::holders(reality.run, EventId(event), reality.now), seen)?;
     check_verdict(state, reality)
 }
@@ -109,9 +109,9 @@ fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
 }
 
 fn check_verdict(state: &State, reality: &Reality) -> Result<(), String> {
-    let caption = state.show.cluster().caption(state.head.moment());
+    let caption = state.show().cluster().caption(state.head().moment());
     let (Some((tone, line)), Some(headline)) =
-        (state.verdict_line(), state.show.verdict(state.head))
+        (state.verdict_line(), state.show().verdict(state.head()))
     else {
         return if reality.has_lost_money() { Err("a loss has no verdict".into()) } else { Ok(()) };
     };

@@ -8,17 +8,18 @@ use lockscope_diagram::timing::{CellContent, Lengths, OutcomeKind};
 use lockscope_lesson::live::LiveValue;
 use lockscope_narrate::Tone;
 use lockscope_playground::Press;
-use lockscope_state::action::{DragAction, EditAction, PlaybackAction};
-use lockscope_state::shown_run::simulated;
-use lockscope_state::{Action, Puzzle, State, TimingChange};
+use lockscope_state::action::{DragAction, EditAction, PlaybackAction, StageAction, TimingChange};
+use lockscope_state::current_run::shown_run::simulated;
+use lockscope_state::stage::{Puzzle, View};
+use lockscope_state::{Action, State};
 
 use super::learner::{A, LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
 use crate::support::{replay_hint, seeds, stream, usual_or_full};
 
 /// The complete band of the fault that the page would offer.
 fn band(state: &State) -> Option<Lengths> {
-    let (edits, edit) = state.timed_fault()?.without_later_presses(&state.edits);
-    let run = simulated(&state.lesson, state.variant, &edits).unwrap();
+    let (edits, edit) = state.timed_fault()?.without_later_presses(state.edits());
+    let run = simulated(state.lesson(), state.variant(), &edits).unwrap();
     let mut lengths = Lengths::of(run.compiled, edit)?;
     while !lengths.is_complete() {
         lengths.try_next();
@@ -27,7 +28,7 @@ fn band(state: &State) -> Option<Lengths> {
 }
 
 fn open_timing(learner: &mut Learner) {
-    *learner = Learner::of(learner.play.with_timing(TimingChange::Show));
+    *learner = Learner::of(learner.play.after(Action::Stage(StageAction::Tab(View::Timing))));
 }
 
 fn drag(learner: &mut Learner, length: Micros) {
@@ -113,9 +114,9 @@ fn each_cell_is_the_verdict_of_its_run_and_no_harm_is_called_harmless() {
 
             let fault = state.timed_fault().unwrap();
             assert!(state.is_at_result_of(&fault), "{name}");
-            assert!(!state.edits.iter().any(|edit| edit.contains("kill")), "{name}");
+            assert!(!state.edits().iter().any(|edit| edit.contains("kill")), "{name}");
             let harm = run.judgement.findings.iter().find(|finding| finding.is_harm());
-            assert!(harm.map(|harm| harm.event().0) <= state.head.event, "{name}");
+            assert!(harm.map(|harm| harm.event().0) <= state.head().event, "{name}");
             kinds.push(outcome.kind);
             let mut playing = learner.clone();
             playing.playback(PlaybackAction::Play);
@@ -162,17 +163,14 @@ fn each_tab_has_its_outcomes_in_order_and_explains_its_shortest_harmful_pause() 
 fn one_undo_takes_back_a_whole_drag_with_the_presses_that_it_has_dropped() {
     let mut learner = paused(LEASE);
     learner.act(Act::Crash(A));
-    let before = learner.play.state.edits.clone();
+    let before = learner.play.state.edits().to_vec();
     assert!(learner.play.state.timed_fault().unwrap().has_later_presses());
     (3..6).for_each(|seconds| drag(&mut learner, Micros::from_secs(seconds)));
     learner.send(Action::Drag(DragAction::LetGo));
-    let edits = &learner.play.state.edits;
-    assert!(
-        matches!(&edits[..], [only] if only == "pause client-a before write#1 for 5s"),
-        "{edits:?}"
-    );
+    let edits = learner.play.state.edits();
+    assert!(matches!(edits, [only] if only == "pause client-a before write#1 for 5s"), "{edits:?}");
     learner.send(Action::Edit(EditAction::Undo));
-    assert_eq!(learner.play.state.edits, before);
+    assert_eq!(learner.play.state.edits(), before);
 }
 
 #[test]
@@ -180,23 +178,24 @@ fn the_shortest_pause_opens_covered_and_leads_on_only_after_its_answer() {
     let play = Learner::guided(LEASE).play;
     let mut learner = Learner::of(play.in_scenario("base.shortest-pause").unwrap());
     let state = learner.play.state.clone();
-    assert!(state.timing().is_shown && state.covers_band());
+    assert!(state.stage.view() == View::Timing && state.covers_band());
     let lengths = band(&state).unwrap();
-    let covered = lengths.cells(state.timing().uncovered);
+    let covered = lengths.cells(state.stage.uncovered());
     assert!(matches!(covered[..], [cell] if cell.content == CellContent::Covered), "{covered:?}");
-    learner.play = learner.play.with_timing(TimingChange::Uncover(0b110));
+    learner.play =
+        learner.play.after(Action::Stage(StageAction::Timing(TimingChange::Uncover(0b110))));
     drag(&mut learner, Micros::from_secs(1));
-    let cells = lengths.cells(learner.play.state.timing().uncovered);
+    let cells = lengths.cells(learner.play.state.stage.uncovered());
     let known = cells.iter().filter(|cell| cell.content != CellContent::Covered);
     let step = lengths.step.0;
     assert_eq!(Vec::from_iter(known.map(|cell| [cell.from.0, cell.to.0])), [[step, 3 * step]]);
 
     assert_eq!(learner.play.main_label().as_deref(), Some("Show me"));
     learner.press(Press::Main);
-    assert_eq!(learner.play.state.timing().puzzle, Some(Puzzle::GivenUp));
+    assert_eq!(learner.play.state.stage.puzzle(), Some(Puzzle::GivenUp));
     assert!(learner.play.is_scenario_over() && !learner.play.state.covers_band());
     learner.press(Press::Again);
     assert!(learner.play.state.covers_band());
     let other = learner.play.in_scenario("base.late-write").unwrap();
-    assert!(!other.state.timing().is_shown && !other.state.covers_band());
+    assert!(other.state.stage.view() != View::Timing && !other.state.covers_band());
 }

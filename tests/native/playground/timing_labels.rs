@@ -188,7 +188,7 @@ fn play_at_random(seed: u64, met: &mut Met) -> Result<(), String> {
             .map_err(|fault| {
                 format!(
                     "SEED={seed}: {fault}, at {now} and {width} px with {:?}",
-                    learner.play.state.edits
+                    learner.play.state.edits()
                 )
             })?;
     }
@@ -218,7 +218,7 @@ fn run_with(tab: usize, edits: &[&str]) -> Rc<Run> {
     let state = Learner::free(tab).play.state;
     let edits = Vec::from_iter(edits.iter().map(|edit| edit.to_string()));
     Rc::new(Run::of(
-        state.lesson.compile(&state.lesson.variants[state.variant].name, &edits).unwrap(),
+        state.lesson().compile(&state.lesson().variants[state.variant()].name, &edits).unwrap(),
     ))
 }
 

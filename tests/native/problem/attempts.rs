@@ -317,7 +317,7 @@ fn the_replay_marks_the_balance_that_misses_the_goal() {
     let text = "loop; UPDATE accounts SET balance = balance + :amount WHERE id = 1; until ok";
     let Verdict::Failed(failure) = verdict(9, text) else { panic!("it passes") };
     let stage = stage_of(&problem(9), &programs(text), Some(&failure.run)).unwrap();
-    let red = stage.show.picture.marks.iter().filter_map(|mark| match &mark.shape {
+    let red = stage.show().picture.marks.iter().filter_map(|mark| match &mark.shape {
         Shape::Words(words) if mark.role == Role::Danger => Some(words.text.as_str()),
         _ => None,
     });

@@ -32,10 +32,10 @@ fn editor_notes(number: usize, text: &str) -> Vec<Note> {
 pub(super) fn assert_never_called_safe(number: usize, programs: &[String], failure: &Failure) {
     let stage = stage_of(&problem(number), programs, Some(&failure.run)).unwrap();
     // The timing diagram's summary is the judge's verdict.
-    assert!(!stage.offers_timing() || stage.show.run.judgement.verdict.harmed());
-    let end = stage.after(Action::Playback(PlaybackAction::Reached(stage.show.last().unwrap())));
-    let spoken = format!("{:?}", end.notices.spoken);
-    let log = lockscope_narrate::log_without_verdict(&stage.show.run);
+    assert!(!stage.offers_timing() || stage.show().run.judgement.verdict.harmed());
+    let end = stage.after(Action::Playback(PlaybackAction::Reached(stage.show().last().unwrap())));
+    let spoken = format!("{:?}", end.page.spoken());
+    let log = lockscope_narrate::log_without_verdict(&stage.show().run);
     assert!(spoken.contains(&format!("{:?}", failure.result)), "{spoken}");
     for said in [log, failure.clues.join(" "), format!("{:?}", end.caption())] {
         for words in ["Safe", "not harmed", "Harmless", "No harm"] {

@@ -5,7 +5,7 @@ use lockscope_core::run::link::{RULES, VERSION};
 use lockscope_core::run::{Link, MOST_EDITS, lengthen, shorten};
 use lockscope_lesson::{Lesson, Level};
 use lockscope_state::action::{EditAction, PlaybackAction};
-use lockscope_state::address::Route;
+use lockscope_state::links::address::Route;
 use lockscope_state::{Action, Destination, State};
 
 use crate::support::{Draws, random_edit, released, replaying, seeds};
@@ -30,9 +30,9 @@ fn busy() -> State {
     let mut state = open("#/lesson/lease-expiration?run=fixed");
     for edit in TWENTY {
         state = state.after(Action::Edit(EditAction::Add(edit.into())));
-        assert_eq!(state.editing.wrong, None);
+        assert_eq!(state.current.editing().wrong, None);
     }
-    assert!(state.edits.len() >= 20);
+    assert!(state.edits().len() >= 20);
     state.after(Action::Playback(PlaybackAction::End))
 }
 
@@ -64,9 +64,9 @@ fn twenty_edits_of_all_kinds_fit_into_three_hundred_characters() {
     assert!(address.len() <= 300, "{}: {address}", address.len());
     assert!(address.is_ascii() && !address.contains('%'), "{address}");
     let again = State::open(race(), &place(&address)).expect("it runs");
-    assert_eq!(again.notices.notes, Vec::<String>::new());
-    assert_eq!((&again.edits, again.head), (&state.edits, state.head));
-    assert_eq!(again.show.run.hash(), state.show.run.hash());
+    assert_eq!(again.page.link_notes(), Vec::<String>::new());
+    assert_eq!((again.edits(), again.head()), (state.edits(), state.head()));
+    assert_eq!(again.show().run.hash(), state.show().run.hash());
     assert_eq!(Route::of(&again), address);
 }
 
@@ -102,15 +102,15 @@ fn a_link_written_by_hand_goes_on_working() {
     let state = open(
         "#/lesson/lease-expiration?edits=at+3s+crash+client-b;set+resource.check+token&event=20",
     );
-    assert_eq!(state.edits, ["at 3s crash client-b", "set resource.check token"]);
-    assert_eq!((state.head.event, state.notices.notes.len()), (Some(20), 0));
+    assert_eq!(state.edits(), ["at 3s crash client-b", "set resource.check token"]);
+    assert_eq!((state.head().event, state.page.link_notes().len()), (Some(20), 0));
     let state = open("#/lesson/lease-expiration?edits=at+3s+crush+client-b;at+3s+crash+client-b");
-    assert_eq!(state.edits, ["at 3s crash client-b"]);
+    assert_eq!(state.edits(), ["at 3s crash client-b"]);
     assert!(
-        state.notices.notes[0]
+        state.page.link_notes()[0]
             .starts_with("The page skipped the invalid edit “at 3s crush client-b” (character 7: "),
         "{:?}",
-        state.notices.notes
+        state.page.link_notes()
     );
 }
 
@@ -118,25 +118,25 @@ fn a_link_written_by_hand_goes_on_working() {
 fn absurd_parts_of_a_link_are_said_in_words() {
     let state =
         open("#/lesson/lease-expiration?event=99999999999999&tempo=3&view=sideways&level=top");
-    let notes = state.notices.notes.join(" ");
+    let notes = state.page.link_notes().join(" ");
     assert!(notes.contains("beyond the end"), "{notes}");
     assert!(
         notes.contains("these parts of the link: tempo=3, view=sideways, level=top."),
         "{notes}"
     );
-    assert_eq!(state.head.event, state.show.last());
+    assert_eq!(state.head().event, state.show().last());
     // The warning stays short, even for a very long URL.
     let long = (0..400).map(|n| format!("&k{n}={}", "x".repeat(500))).collect::<String>();
-    let notes = open(&format!("#/lesson/lease-expiration?{long}")).notices.notes.join(" ");
+    let notes = open(&format!("#/lesson/lease-expiration?{long}")).page.link_notes().join(" ");
     assert!(notes.chars().count() < 400, "{notes}");
 }
 
 #[test]
 fn the_seed_travels_with_the_link() {
     let state = open("#/lesson/lease-expiration?seed=77");
-    assert_eq!(state.show.run.compiled.plan.seed, 77);
+    assert_eq!(state.show().run.compiled.plan.seed, 77);
     let again = open(&Route::of(&state));
-    assert_eq!((again.show.run.compiled.plan.seed, again.notices.notes.len()), (77, 0));
+    assert_eq!((again.show().run.compiled.plan.seed, again.page.link_notes().len()), (77, 0));
     assert_eq!(Route::of(&open("#/lesson/lease-expiration?seed=1")), "#/lesson/lease-expiration");
 }
 
@@ -146,30 +146,30 @@ fn a_link_that_was_cut_off_says_so_and_shows_what_is_left() {
     for cut in (address.find("&e=").expect("it has edits") + 4)..address.len() {
         let state = open(&address[..cut]);
         assert!(
-            state.notices.notes[0].contains("changed or cut off"),
+            state.page.link_notes()[0].contains("changed or cut off"),
             "{cut}: {:?}",
-            state.notices.notes
+            state.page.link_notes()
         );
     }
     let one = address.replacen("&e=K", "&e=~", 1);
     let state = open(&one);
     assert!(
         state
-            .notices
-            .notes
+            .page
+            .link_notes()
             .iter()
             .any(|n| n.contains("edit 1 of 20 because that edit is unreadable")),
         "{:?}",
-        state.notices.notes
+        state.page.link_notes()
     );
-    assert_eq!(state.edits, busy().edits[1..]);
+    assert_eq!(state.edits(), &busy().edits()[1..]);
 }
 
 #[test]
 fn links_of_other_editions_open_with_the_reason() {
     let address = Route::of(&busy());
     let stamp = format!("v={VERSION}.{RULES}.");
-    let first = |address: &str| open(address).notices.notes.join(" ");
+    let first = |address: &str| open(address).page.link_notes().join(" ");
     let newer = first(&(address.replace(&stamp, "v=9.9.") + "&tempo=3"));
     assert!(newer.contains("newer Lockscope") && newer.contains("tempo=3"), "{newer}");
     assert!(
@@ -194,9 +194,13 @@ fn a_lesson_that_has_changed_opens_with_what_is_still_there() {
     let mut lesson = race();
     lesson.scenario.settings.insert("link.delay".into(), "80ms".into());
     let changed = State::open(lesson, &place(&address)).expect("it runs");
-    assert_eq!(changed.notices.notes.len(), 1);
-    assert!(changed.notices.notes[0].contains("lesson has changed"), "{:?}", changed.notices.notes);
-    assert_eq!(changed.edits, state.edits);
+    assert_eq!(changed.page.link_notes().len(), 1);
+    assert!(
+        changed.page.link_notes()[0].contains("lesson has changed"),
+        "{:?}",
+        changed.page.link_notes()
+    );
+    assert_eq!(changed.edits(), state.edits());
 
     let mut lesson = race();
     lesson.variants.retain(|v| v.name != "fixed");
@@ -206,11 +210,11 @@ fn a_lesson_that_has_changed_opens_with_what_is_still_there() {
         &place("#/lesson/lease-expiration?v=1.1&run=fixed&level=help&event=9999"),
     )
     .expect("it runs");
-    let notes = moved.notices.notes.join(" ");
+    let notes = moved.page.link_notes().join(" ");
     for words in ["no task “Exercise”", "no run “fixed”", "beyond the end"] {
         assert!(notes.contains(words), "{words}: {notes}");
     }
-    assert_eq!((moved.tasks.level, moved.variant), (None, 0));
+    assert_eq!((moved.story.level(), moved.variant()), (None, 0));
 }
 
 #[test]
@@ -234,12 +238,12 @@ fn whatever_stands_in_an_address_a_lesson_opens() {
         let text: String = text.into_iter().collect();
         if let Route::Lesson { place, .. } = Route::parse(&text) {
             let state = State::open(race(), &place).unwrap_or_else(|e| panic!("{text}: {e}"));
-            assert!(state.edits.len() <= MOST_EDITS, "{text}");
+            assert!(state.edits().len() <= MOST_EDITS, "{text}");
         }
     }
     let many = "A.".repeat(4_000);
     let state = open(&format!("#/lesson/lease-expiration?v=1.1.aaaa.aaaa&e={many}"));
-    assert!(state.edits.len() <= MOST_EDITS);
+    assert!(state.edits().len() <= MOST_EDITS);
     let link =
         Link { lesson: "x".into(), level: Some(Level::Help.word().into()), ..Link::default() };
     assert!(Link::read(&link.write(&[], 0)).is_some());

@@ -23,7 +23,7 @@ use lockscope_lesson as lesson;
 use lockscope_lesson::Lesson;
 use lockscope_state::Action;
 use lockscope_state::action::EditAction;
-use lockscope_state::faults::{Injection, MenuChoice};
+use lockscope_state::current_run::faults::{Injection, MenuChoice};
 pub use random::{Draws, replay_hint, seeds, usual_or_full};
 
 /// The folder of fixtures from a released version. Its lessons stay fixed when the current lessons

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
-use lockscope_state::saved_store::TextStorage;
+use lockscope_state::saved_work::store::TextStorage;
 
 /// The storage of one browser. It outlives the tabs.
 pub struct Browser {

@@ -4,7 +4,7 @@ use lockscope_lesson as lesson;
 use lockscope_lesson::Class;
 use lockscope_state::Action;
 use lockscope_state::action::{AnswerAction, StoryAction};
-use lockscope_state::script::Content;
+use lockscope_state::story::script::Content;
 
 use super::support::open;
 use crate::support::released_text;
@@ -46,9 +46,9 @@ fn a_card_shows_its_run_only_after_it_is_sorted() {
     let dealt = open(FILE).after(Action::Story(StoryAction::Open(Content::Card(1))));
     assert!(!dealt.decided());
     let sorted = dealt.after(Action::Answer(AnswerAction::Sort(Class::Efficiency)));
-    assert_eq!(sorted.lesson.variants[sorted.variant].name, "account");
+    assert_eq!(sorted.lesson().variants[sorted.variant()].name, "account");
     assert!(sorted.at_end() && sorted.decided() && !sorted.agrees(1));
-    assert!(sorted.show.run.judgement.verdict.invariant_broken > Some(0));
+    assert!(sorted.show().run.judgement.verdict.invariant_broken > Some(0));
     let belief = lesson::misconception("M2").expect("there is one");
     assert_eq!(sorted.stumbled(), [(belief, "Account".to_string())]);
     let corrected = sorted.after(Action::Answer(AnswerAction::Sort(Class::Correctness)));

@@ -8,10 +8,9 @@ use lockscope_documents as documents;
 use lockscope_documents::RunLinks;
 use lockscope_lesson as lesson;
 use lockscope_lesson::{Lesson, RunOutcome};
-use lockscope_site::pages;
-use lockscope_site::pages::Shell;
+use lockscope_site::pages::{self, Shell};
 use lockscope_state::action::{DebateAction, EditAction};
-use lockscope_state::script::Content;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, Destination, State};
 
 use super::support::{open, spoilt};
@@ -140,23 +139,23 @@ fn no_run_of_the_lesson_has_two_majorities_at_one_time() {
 #[test]
 fn a_point_is_heard_with_its_run_on_screen() {
     let told = open(FILE);
-    let (k6, point) = told.lesson.point("K6").expect("it is there");
+    let (k6, point) = told.lesson().point("K6").expect("it is there");
     let asleep = point.runs.iter().position(|r| r.variant.text == "asleep").expect("it is there");
     let heard = told.after(Action::Debate(DebateAction::Point(k6, asleep)));
-    assert_eq!((heard.slide().content, heard.debate.run), (Content::Point(k6), asleep));
-    assert_eq!(heard.lesson.variants[heard.variant].name, "asleep");
+    assert_eq!((heard.slide().content, heard.story.debate().run), (Content::Point(k6), asleep));
+    assert_eq!(heard.lesson().variants[heard.variant()].name, "asleep");
     assert!(heard.decided());
-    let words = format!("{:?}", heard.notices.spoken.1);
+    let words = format!("{:?}", heard.page.spoken().1);
     assert!(words.contains("K6, Martin Kleppmann: A pause while answers"), "{words}");
     // The point's figures come from the run on screen.
-    let verdict = &heard.show.run.judgement.verdict;
+    let verdict = &heard.show().run.judgement.verdict;
     assert_eq!((verdict.broken_promises, verdict.outlived), (0, 1));
     // A defence changes that run, and the point stays selected.
     let fenced = heard.after(Action::Edit(EditAction::Defend(4)));
-    assert!(fenced.shows_slide() && !fenced.show.run.judgement.verdict.harmed());
+    assert!(fenced.shows_slide() && !fenced.show().run.judgement.verdict.harmed());
     // A point or run that does not exist cannot be selected.
-    assert!(told.after(Action::Debate(DebateAction::Point(99, 0))).story.slide == 0);
-    assert!(told.after(Action::Debate(DebateAction::Point(k6, 99))).story.slide == 0);
+    assert!(told.after(Action::Debate(DebateAction::Point(99, 0))).story.slide() == 0);
+    assert!(told.after(Action::Debate(DebateAction::Point(k6, 99))).story.slide() == 0);
 }
 
 fn tried(mut state: State) -> State {
@@ -170,23 +169,23 @@ fn tried(mut state: State) -> State {
 #[test]
 fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() {
     let pinned = tried(open(FILE));
-    let trial = pinned.trial.clone().expect("it was pinned");
+    let trial = pinned.story.trial().cloned().expect("it was pinned");
     assert!(!trial.stays());
     assert_eq!(trial.outcomes.len(), 6);
-    let words = format!("{:?}", pinned.notices.spoken.1);
+    let words = format!("{:?}", pinned.page.spoken().1);
     assert!(words.contains("because 6 of the 6 attacks broke it"), "{words}");
     // One action shows the successful attack on the same design. The trial's result is kept.
     let shown = pinned.after(Action::Debate(DebateAction::ShowAttack(4)));
-    assert_eq!(shown.lesson.variants[shown.variant].name, "paused");
-    assert!(shown.show.run.judgement.verdict.harmed() && shown.decided());
-    assert_eq!(shown.trial, pinned.trial);
+    assert_eq!(shown.lesson().variants[shown.variant()].name, "paused");
+    assert!(shown.show().run.judgement.verdict.harmed() && shown.decided());
+    assert_eq!(shown.story.trial(), pinned.story.trial());
     // Changing the design discards the trial, so the label must be pinned again.
     let other = shown.after(Action::Edit(EditAction::Defend(0)));
-    assert!(other.trial.is_none());
+    assert!(other.story.trial().is_none());
     let durable = tried(other);
     let harmed: Vec<bool> = durable
-        .trial
-        .clone()
+        .story
+        .trial()
         .expect("it is pinned")
         .outcomes
         .iter()
@@ -196,7 +195,7 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
     assert!(
         !durable
             .after(Action::Debate(DebateAction::ShowAttack(1)))
-            .show
+            .show()
             .run
             .judgement
             .verdict
@@ -207,17 +206,17 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
 #[test]
 fn a_label_stays_where_the_resource_checks_and_says_that_this_is_no_proof() {
     let pinned = tried(open(FILE).after(Action::Edit(EditAction::Defend(4))));
-    assert!(pinned.trial.clone().expect("it was pinned").stays());
-    let words = format!("{:?}", pinned.notices.spoken.1);
+    assert!(pinned.story.trial().cloned().expect("it was pinned").stays());
+    let words = format!("{:?}", pinned.page.spoken().1);
     assert!(words.contains("because it survived all 6 attacks"), "{words}");
     assert!(words.contains("might still break"), "{words}");
     // Taking the defence away takes the label away.
-    assert!(pinned.after(Action::Edit(EditAction::Defend(4))).trial.is_none());
+    assert!(pinned.after(Action::Edit(EditAction::Defend(4))).story.trial().is_none());
     // In a lesson without a label there is nothing to pin.
     let mut plain = lesson();
     plain.pin = None;
     let plain = State::open(plain, &Destination::default()).expect("it runs");
-    assert!(plain.after(Action::Debate(DebateAction::PinLabel)).trial.is_none());
+    assert!(plain.after(Action::Debate(DebateAction::PinLabel)).story.trial().is_none());
 }
 
 #[test]

@@ -3,13 +3,12 @@
 use lockscope_core::sim::ProcId;
 use lockscope_lesson as lesson;
 use lockscope_lesson::Lesson;
-use lockscope_site::pages;
-use lockscope_site::pages::Shell;
+use lockscope_site::pages::{self, Shell};
 use lockscope_state::action::{
-    Against, EditAction, PageAction, PlaybackAction, SearchAction, SelectAction, WorkAction,
+    Against, EditAction, PlaybackAction, SearchAction, SelectAction, WorkAction, WorkbenchAction,
 };
-use lockscope_state::address::Route;
-use lockscope_state::saved_store::SavedStore;
+use lockscope_state::links::address::Route;
+use lockscope_state::saved_work::store::SavedStore;
 use lockscope_state::{Action, State};
 
 use super::support::{after, next_slide, opened};
@@ -86,7 +85,7 @@ fn show(variant: usize) -> Action {
 
 fn in_workbench(variant: usize) -> State {
     let end = Action::Playback(PlaybackAction::End);
-    after(opened(designs()), [Action::Page(PageAction::Workbench(true)), show(variant), end])
+    after(opened(designs()), [Action::Workbench(WorkbenchAction::Open(true)), show(variant), end])
 }
 
 #[test]
@@ -98,7 +97,7 @@ fn every_design_is_checked_packed_told_and_printed() {
     let page = pages::lesson_page(&lesson, None, &Shell { style: "", icon: "", home: "" });
     assert!(["Storage", "Redis", "Teller", "Bank"].iter().all(|label| page.contains(label)));
     let end = (0..3).fold(opened(lesson), |state, _| next_slide(&state));
-    let ids: Vec<&str> = end.show.run.names().nodes.iter().map(|node| &*node.id).collect();
+    let ids: Vec<&str> = end.show().run.names().nodes.iter().map(|node| &*node.id).collect();
     assert_eq!(ids, ["teller", "redis-a", "bank"]);
 }
 
@@ -121,10 +120,10 @@ fn an_error_points_at_its_line_and_names_the_design_that_inherits_it() {
 fn a_link_and_saved_work_keep_the_nodes_and_settings_of_their_design() {
     let edits = "at 10ms cut teller bank for 1s; set lock.ttl 3s";
     let state = in_workbench(2).after(Action::Edit(EditAction::Add(edits.into())));
-    assert_eq!(state.edits.len(), 2, "{:?}", state.editing.wrong);
+    assert_eq!(state.edits().len(), 2, "{:?}", state.current.editing().wrong);
     let Route::Lesson { place, .. } = Route::parse(&Route::of(&state)) else { panic!("a lesson") };
     let linked = State::open(designs(), &place).expect("it runs");
-    assert!(linked.notices.notes.is_empty());
+    assert!(linked.page.link_notes().is_empty());
     assert_eq!(linked.run_key(), state.run_key());
 
     let (browser, branch) = (Browser::default(), state.run_key().id());
@@ -132,17 +131,22 @@ fn a_link_and_saved_work_keep_the_nodes_and_settings_of_their_design() {
     let later = opened(designs()).recall(SavedStore::default().recall(&browser, "designs"), &[]);
     let compared =
         later.after(Action::Search(SearchAction::Compare(Some(Against::Branch(branch)))));
-    assert!(compared.comparison.is_some_and(|both| both.pictures(400).is_some()));
+    assert!(compared.workbench.comparison().is_some_and(|both| both.pictures(400).is_some()));
     let restored = later.after(Action::Work(WorkAction::Branch(branch)));
-    assert_eq!(restored.show.run.hash(), state.show.run.hash());
+    assert_eq!(restored.show().run.hash(), state.show().run.hash());
 }
 
 #[test]
 fn the_selected_node_follows_its_id_into_another_design() {
     let state = in_workbench(1);
-    let storage = state.show.run.names().find("storage");
+    let storage = state.show().run.names().find("storage");
     let state = state.after(Action::Select(SelectAction::Perspective(storage)));
-    let selected = |state: State| (state.program, state.selection.perspective.map(|p| p.node));
+    let selected = |state: State| {
+        (
+            state.workbench.program(),
+            state.workbench.selection().perspective.as_ref().map(|p| p.node),
+        )
+    };
     assert_eq!(selected(state.after(show(0))), (ProcId(3), Some(ProcId(3))));
     assert_eq!(selected(state.after(show(2))), (ProcId(0), None));
 }

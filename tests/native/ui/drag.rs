@@ -4,12 +4,12 @@
 use lockscope_core::run::EditNumber;
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_narrate::Tone;
-use lockscope_state::action::{DragAction, EditAction, PageAction, PlaybackAction};
-use lockscope_state::announcer::Announcement;
-use lockscope_state::drag::DragHandle;
-use lockscope_state::faults::MenuChoice;
-use lockscope_state::model::{Field, Number};
-use lockscope_state::number_field::{in_seconds, seconds};
+use lockscope_state::action::{DragAction, EditAction, PlaybackAction, WorkbenchAction};
+use lockscope_state::current_run::drag::DragHandle;
+use lockscope_state::current_run::faults::MenuChoice;
+use lockscope_state::current_run::number_field::{in_seconds, seconds};
+use lockscope_state::current_run::{Field, Number};
+use lockscope_state::page::announcer::Announcement;
 use lockscope_state::{Action, State};
 
 use super::support::after;
@@ -20,7 +20,7 @@ const START: Number = Number { edit: 0, span: EditNumber::Moment };
 
 /// The race at its start, in the workbench.
 fn race() -> State {
-    let open = super::support::race().after(Action::Page(PageAction::Workbench(true)));
+    let open = super::support::race().after(Action::Workbench(WorkbenchAction::Open(true)));
     open.after(Action::Playback(PlaybackAction::Start))
 }
 
@@ -33,13 +33,13 @@ fn handle(state: &State, number: Number) -> DragHandle {
 }
 
 fn length(state: &State) -> Micros {
-    state.show.number(LENGTH).expect("the pause has a length")
+    state.show().number(LENGTH).expect("the pause has a length")
 }
 
 #[test]
 fn dragging_the_end_of_a_pause_recomputes_the_run_and_keeps_the_edge_under_the_hand() {
     // Only the diagram with every message has handles.
-    let dense = race().after(Action::Page(PageAction::EveryMessage(true)));
+    let dense = race().after(Action::Workbench(WorkbenchAction::EveryMessage(true)));
     let open = dense.after(Action::Playback(PlaybackAction::End));
     let from = handle(&open, LENGTH).point.y;
     let top = handle(&open, START).point.y + 8;
@@ -50,9 +50,9 @@ fn dragging_the_end_of_a_pause_recomputes_the_run_and_keeps_the_edge_under_the_h
         let edge = handle(&state, LENGTH).point.y;
         assert!((edge - y).abs() <= 4, "the hand is at {y}, the edge at {edge}");
         // The diagram ends the pause at the drag handle.
-        let at = state.show.pause_end();
-        assert!((state.show.picture.y_of(at) - edge).abs() <= 1);
-        verdicts.push(state.show.headline.tone);
+        let at = state.show().pause_end();
+        assert!((state.show().picture.y_of(at) - edge).abs() <= 1);
+        verdicts.push(state.show().headline.tone);
         assert!(length(&state).0.is_multiple_of(10_000));
     }
     assert!(verdicts.contains(&Tone::Calm) && verdicts.contains(&Tone::Harm));
@@ -64,7 +64,7 @@ trait PauseEnd {
     fn pause_end(&self) -> Micros;
 }
 
-impl PauseEnd for lockscope_state::shown_run::ShownRun {
+impl PauseEnd for lockscope_state::current_run::shown_run::ShownRun {
     fn pause_end(&self) -> Micros {
         let value = |n| self.number(n).expect("the pause has both");
         value(START).plus(value(LENGTH))
@@ -78,8 +78,8 @@ fn what_lies_above_the_hand_does_not_move() {
     let drag =
         [Action::Drag(DragAction::Grab(LENGTH)), Action::Drag(DragAction::Move(from - 120, false))];
     let dragged = after(open.clone(), drag);
-    let (old, new) = (&open.show.picture, &dragged.show.picture);
-    let edge = dragged.show.pause_end();
+    let (old, new) = (&open.show().picture, &dragged.show().picture);
+    let edge = dragged.show().pause_end();
     let above: Vec<_> = new.knots.iter().filter(|k| k.at < edge).collect();
     assert!(above.len() > 5);
     for knot in above {
@@ -90,45 +90,45 @@ fn what_lies_above_the_hand_does_not_move() {
 #[test]
 fn one_drag_is_one_thing_to_undo_and_escape_takes_it_back() {
     let open = race().after(Action::Playback(PlaybackAction::End));
-    let hash = open.show.run.hash();
+    let hash = open.show().run.hash();
     let from = handle(&open, LENGTH).point.y;
     let moves: Vec<Action> =
         (1..40).map(|n| Action::Drag(DragAction::Move(from - 4 * n, false))).collect();
     let held =
         after(open.clone(), [Action::Drag(DragAction::Grab(LENGTH))].into_iter().chain(moves));
-    assert_ne!(held.show.run.hash(), hash);
-    assert!(held.editing.past.is_empty());
+    assert_ne!(held.show().run.hash(), hash);
+    assert!(held.current.undo().past().is_empty());
 
     let done = held.after(Action::Drag(DragAction::LetGo));
-    assert_eq!(done.editing.past.len(), 1);
-    assert!(done.editing.drag.is_none());
-    let Announcement::Done(words) = &done.notices.spoken.1 else { panic!("what was done is said") };
+    assert_eq!(done.current.undo().past().len(), 1);
+    assert!(done.current.editing().drag.is_none());
+    let Announcement::Done(words) = &done.page.spoken().1 else { panic!("what was done is said") };
     assert!(words.starts_with("Length of the pause of Client A: "), "{words}");
     let undone = done.after(Action::Edit(EditAction::Undo));
-    assert_eq!(undone.show.run.hash(), hash);
-    assert_eq!(undone.edits, open.edits);
-    assert_eq!(undone.after(Action::Edit(EditAction::Redo)).edits, done.edits);
+    assert_eq!(undone.show().run.hash(), hash);
+    assert_eq!(undone.edits(), open.edits());
+    assert_eq!(undone.after(Action::Edit(EditAction::Redo)).edits(), done.edits());
 
     let cancelled = held.after(Action::Drag(DragAction::Cancel));
-    assert_eq!((cancelled.edits.clone(), cancelled.head), (open.edits.clone(), open.head));
-    assert_eq!(cancelled.show.picture, open.show.picture);
-    assert!(cancelled.editing.past.is_empty());
+    assert_eq!((cancelled.edits(), cancelled.head()), (open.edits(), open.head()));
+    assert_eq!(cancelled.show().picture, open.show().picture);
+    assert!(cancelled.current.undo().past().is_empty());
 
     // A drag that returns to its start changes nothing.
     let back = after(
         held.clone(),
         [Action::Drag(DragAction::Move(from, true)), Action::Drag(DragAction::LetGo)],
     );
-    assert_eq!((back.edits, back.editing.past.len()), (open.edits.clone(), 0));
+    assert_eq!((back.edits(), back.current.undo().past().len()), (open.edits(), 0));
     // Any other action ends the drag first.
-    assert_eq!(held.after(Action::Playback(PlaybackAction::Start)).editing.past.len(), 1);
+    assert_eq!(held.after(Action::Playback(PlaybackAction::Start)).current.undo().past().len(), 1);
 }
 
 #[test]
 fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
     let open = race();
-    let told = open.show.head(open.show.decisions.iter().copied().find(|e| {
-        let event = &open.show.run.record.events[*e as usize];
+    let told = open.show().head(open.show().decisions.iter().copied().find(|e| {
+        let event = &open.show().run.record.events[*e as usize];
         lockscope_core::run::event::kind(event) == "resume"
     }));
     let at = open.after(Action::Playback(PlaybackAction::GoTo(told.event)));
@@ -141,7 +141,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
             Action::Drag(DragAction::LetGo),
         ],
     );
-    assert_eq!(shorter.head.at, at.head.at.min(shorter.show.run.end));
+    assert_eq!(shorter.head().at, at.head().at.min(shorter.show().run.end));
     let longer = after(
         at.clone(),
         [
@@ -150,7 +150,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
             Action::Drag(DragAction::LetGo),
         ],
     );
-    assert_eq!(longer.head.at, longer.show.pause_end());
+    assert_eq!(longer.head().at, longer.show().pause_end());
     // If the learner has seen the end of the run, the page shows the new end.
     let end = after(
         open.clone(),
@@ -161,7 +161,7 @@ fn the_learner_stays_at_the_moment_and_never_before_the_edge() {
         ],
     );
     assert!(end.at_end());
-    assert_eq!(end.playback.seen, end.show.run.end);
+    assert_eq!(end.playback().seen, end.show().run.end);
     // A pause that the playhead has not reached has no drag handles.
     assert!(open.drag_handles().is_empty());
 }
@@ -178,9 +178,9 @@ fn dragging_the_start_moves_the_whole_pause() {
             Action::Drag(DragAction::LetGo),
         ],
     );
-    let at = moved.show.number(START).expect("it has a start");
+    let at = moved.show().number(START).expect("it has a start");
     assert!(at < Micros::from_millis(1_200), "{at}");
-    assert_eq!(moved.edits[0], format!("at {at} pause client-a for 12s"));
+    assert_eq!(moved.edits()[0], format!("at {at} pause client-a for 12s"));
     assert_eq!(length(&moved), Micros::from_secs(12));
     // Dragged past the client's lifetime, the pause has no effect. Its handle still follows the
     // pointer.
@@ -188,9 +188,9 @@ fn dragging_the_start_moves_the_whole_pause() {
         open.clone(),
         [Action::Drag(DragAction::Grab(START)), Action::Drag(DragAction::Move(y + 9_000, false))],
     );
-    assert!(far.show.run.unused_edits.contains(&0));
+    assert!(far.show().run.unused_edits.contains(&0));
     assert!((handle(&far, START).point.y - y - 9_000).abs() <= 1);
-    assert_eq!(far.after(Action::Drag(DragAction::Cancel)).edits, open.edits);
+    assert_eq!(far.after(Action::Drag(DragAction::Cancel)).edits(), open.edits());
 }
 
 #[test]
@@ -199,7 +199,7 @@ fn steps_of_one_number_are_one_thing_to_undo() {
     let steps = (0..60).map(|_| Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), 100_000)));
     let state = after(open.clone(), steps);
     assert_eq!(length(&state), Micros::from_secs(18));
-    assert_eq!(state.editing.past.len(), 1);
+    assert_eq!(state.current.undo().past().len(), 1);
     let other = after(
         state.clone(),
         [
@@ -207,8 +207,8 @@ fn steps_of_one_number_are_one_thing_to_undo() {
             Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), 1_000)),
         ],
     );
-    assert_eq!(other.editing.past.len(), 3);
-    assert_eq!(state.after(Action::Edit(EditAction::Undo)).edits, open.edits);
+    assert_eq!(other.current.undo().past().len(), 3);
+    assert_eq!(state.after(Action::Edit(EditAction::Undo)).edits(), open.edits());
     // A nudge stops at the smallest allowed value.
     let least =
         after(open.clone(), [Action::Drag(DragAction::Nudge(Field::Edit(LENGTH), -900_000_000))]);
@@ -230,15 +230,19 @@ fn a_number_is_typed_and_what_cannot_be_read_stays() {
     for (text, time) in [("20", 20_000), ("11,284", 11_284), (" 0.5 s", 500), ("250ms", 250)] {
         let state = typed(text);
         assert_eq!(length(&state), Micros::from_millis(time), "{text}");
-        assert_eq!((state.editing.typed, state.editing.past.len()), (None, 1), "{text}");
-        assert_eq!(state.head, open.head);
+        assert_eq!(
+            (&state.current.editing().typed, state.current.undo().past().len()),
+            (&None, 1),
+            "{text}"
+        );
+        assert_eq!(state.head(), open.head());
     }
     for text in ["", "0", "-3", "twelve", "601", "1e3", "12.0000001"] {
         let state = typed(text);
-        assert!(matches!(state.editing.typed, Some((_, kept, Some(_))) if kept == text));
-        assert_eq!(state.edits, open.edits, "{text}");
+        assert!(matches!(&state.current.editing().typed, Some((_, kept, Some(_))) if kept == text));
+        assert_eq!(state.edits(), open.edits(), "{text}");
     }
-    assert_eq!(typed("12").editing.past.len(), 0, "the same number is no change");
+    assert_eq!(typed("12").current.undo().past().len(), 0, "the same number is no change");
 }
 
 #[test]
@@ -255,7 +259,7 @@ fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
     let (a, service, resource) = (ProcId(0), ProcId(2), ProcId(3));
     let span = Micros::from_secs(2);
     let mut tried = 0;
-    for step in open.show.stops.clone() {
+    for step in open.show().stops.clone() {
         let state = open.after(Action::Playback(PlaybackAction::GoTo(Some(step))));
         let before = |word| {
             state.next_time(a, word)?;
@@ -278,14 +282,14 @@ fn whatever_the_menu_offers_finds_its_occasion_and_keeps_the_past() {
         ];
         for fault in faults.into_iter().flatten() {
             let broken = state.after(fault.clone());
-            assert_eq!(broken.editing.wrong, None, "{fault:?}");
+            assert_eq!(broken.current.editing().wrong, None, "{fault:?}");
             let done = (step + 1) as usize;
-            let past = |s: &State| s.show.run.record.events[..done].to_vec();
+            let past = |s: &State| s.show().run.record.events[..done].to_vec();
             assert!(past(&state) == past(&broken), "{fault:?} at {step}");
-            let alive = !state.show.world(state.head).is_down(a) && !state.at_end();
-            if alive && state.head.at < Micros::from_secs(13) {
-                let last = broken.edits.len() - 1;
-                assert!(!broken.show.run.unused_edits.contains(&last), "{fault:?} at {step}");
+            let alive = !state.show().world(state.head()).is_down(a) && !state.at_end();
+            if alive && state.head().at < Micros::from_secs(13) {
+                let last = broken.edits().len() - 1;
+                assert!(!broken.show().run.unused_edits.contains(&last), "{fault:?} at {step}");
                 tried += 1;
             }
         }

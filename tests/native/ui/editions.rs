@@ -2,9 +2,9 @@
 
 use lockscope_core::sim::Micros;
 use lockscope_state::action::{EditAction, PlaybackAction};
-use lockscope_state::address::Route;
-use lockscope_state::saved_key::SavedKey;
-use lockscope_state::saved_store::{SavedStore, StorageStatus, TextStorage, import_summary};
+use lockscope_state::links::address::Route;
+use lockscope_state::saved_work::key::SavedKey;
+use lockscope_state::saved_work::store::{SavedStore, StorageStatus, TextStorage, import_summary};
 use lockscope_state::{Action, Destination, State};
 
 use super::support::{opened, race, race_in_workbench, race_lesson};
@@ -28,7 +28,7 @@ fn destination(address: &str) -> Destination {
 
 fn reopened(address: &str) -> State {
     let state = State::open(race_lesson(), &destination(address)).expect("it runs");
-    assert!(state.notices.notes.is_empty(), "{:?}", state.notices.notes);
+    assert!(state.page.link_notes().is_empty(), "{:?}", state.page.link_notes());
     state
 }
 
@@ -45,10 +45,10 @@ fn the_address_reopens_its_edition() {
 fn the_address_keeps_a_time_between_two_events() {
     let time = Micros::from_millis(4_784);
     let state = race_in_workbench().after(Action::Playback(PlaybackAction::Seek(time)));
-    assert_eq!(state.head.at, time);
-    assert_eq!(reopened(&Route::of(&state)).head, state.head);
-    assert_eq!(reopened("#/lesson/x?time=4.784s").head, state.head);
-    assert_eq!(reopened("#/lesson/x?event=3&time=1h").head, state.show.head(Some(3)));
+    assert_eq!(state.head().at, time);
+    assert_eq!(reopened(&Route::of(&state)).head(), state.head());
+    assert_eq!(reopened("#/lesson/x?time=4.784s").head(), state.head());
+    assert_eq!(reopened("#/lesson/x?event=3&time=1h").head(), state.show().head(Some(3)));
 }
 
 #[test]

@@ -7,12 +7,12 @@ use lockscope_diagram::{Mark, Shape};
 use lockscope_homework::{Grade, grade_exercise};
 use lockscope_lesson::Level;
 use lockscope_state::action::{
-    EditAction, PageAction, PlaybackAction, SelectAction, StoryAction, TaskAction,
+    EditAction, PlaybackAction, SelectAction, StageAction, StoryAction, TaskAction, WorkbenchAction,
 };
-use lockscope_state::address::Route;
-use lockscope_state::main_button::{MainButton, MainEffect};
-use lockscope_state::model::View;
-use lockscope_state::progress::Progress;
+use lockscope_state::links::address::Route;
+use lockscope_state::stage::progress::Progress;
+use lockscope_state::stage::{PictureChoice, View};
+use lockscope_state::story::main_button::{MainButton, MainEffect};
 use lockscope_state::{Action, Destination, State};
 
 use super::support::{arrived, opened, race};
@@ -31,19 +31,19 @@ fn after(state: &State, action: Action) -> State {
 }
 
 fn offered(state: &State) -> Vec<(String, Act)> {
-    buttons(&state.show.cluster().picture(state.head.moment(), &Default::default()))
+    buttons(&state.show().cluster().picture(state.head().moment(), &Default::default()))
 }
 
 fn press(state: &State, name: &str) -> State {
     let (_, act) = offered(state).into_iter().find(|button| button.0 == name).expect(name);
-    after(state, Action::Hand(act, state.head.at))
+    after(state, Action::Hand(act, state.head().at))
 }
 
 /// Plays frames until time stops or this many have passed. Also returns their number.
 fn play(mut state: State, frames: u32) -> (State, u32) {
     let mut progress = Progress::new(&state);
     for frame in 0..frames {
-        if !state.playback.playing {
+        if !state.playback().playing {
             return (state, frame);
         }
         if let Some(action) = progress.advance(&state, 50.0, false) {
@@ -80,9 +80,9 @@ fn passing(state: &State, millis: u64) -> State {
 fn a_press_leaves_time_stopped_where_the_learner_has_stopped_it() {
     let stopped = seek(&open("redlock", "five"), 350);
     let paused = press(&stopped, "Pause A");
-    assert!(!paused.playback.playing && !press(&paused, "Pause B").playback.playing);
+    assert!(!paused.playback().playing && !press(&paused, "Pause B").playback().playing);
     let later = seek(&played(play_on(paused)), 3_000);
-    assert!(!press(&later, "Wake A").playback.playing);
+    assert!(!press(&later, "Wake A").playback().playing);
 }
 
 #[test]
@@ -90,11 +90,11 @@ fn a_press_in_the_past_replaces_the_later_ones_and_undo_brings_them_back() {
     let paused = played(press(&passing(&open("redlock", "five"), 200), "Pause A"));
     let harmed = played(press(&paused, "Wake A"));
     let earlier = press(&seek(&harmed, 100), "Pause B");
-    assert_eq!(earlier.edits.len(), 1, "{:?}", earlier.edits);
-    assert_eq!(after(&earlier, Action::Edit(EditAction::Undo)).edits, harmed.edits);
+    assert_eq!(earlier.edits().len(), 1, "{:?}", earlier.edits());
+    assert_eq!(after(&earlier, Action::Edit(EditAction::Undo)).edits(), harmed.edits());
     // The press that woke A came later, so A is paused again.
     let meanwhile = press(&seek(&harmed, 5_000), "Pause B");
-    assert_eq!(meanwhile.edits[0], paused.edits[0]);
+    assert_eq!(meanwhile.edits()[0], paused.edits()[0]);
 }
 
 #[test]
@@ -129,10 +129,10 @@ fn three_presses_lose_a_deposit_and_get_the_stale_write_rejected() {
             assert_eq!(defence.title, "Reject stale writes");
             let fixed = played(after(&harmed, Action::Edit(EditAction::Defend(fix))));
             assert_eq!(title(&fixed), "A’s stale write is rejected.", "{id} at {millis}");
-            assert!(!fixed.show.run.judgement.verdict.harmed() && !fixed.workbench);
+            assert!(!fixed.show().run.judgement.verdict.harmed() && !fixed.workbench.is_open());
             assert_eq!(fixed.made(), 2, "the unfinished pause is no saved run");
             let back = after(&fixed, Action::Story(StoryAction::Resume));
-            assert_eq!(back.edits, open(id, part).edits);
+            assert_eq!(back.edits(), open(id, part).edits());
         }
     }
 }
@@ -150,7 +150,7 @@ fn a_pause_that_does_no_harm_is_explained() {
         );
         let (woken, _) = play(press(&paused, &format!("Wake {who}")), 2_000);
         assert!(woken.remarks().iter().any(|remark| remark.text == why), "{:#?}", woken.remarks());
-        assert!(!woken.show.run.judgement.verdict.harmed() && !woken.shows_slide());
+        assert!(!woken.show().run.judgement.verdict.harmed() && !woken.shows_slide());
     }
 }
 
@@ -160,7 +160,10 @@ fn the_press_that_the_story_asks_for_goes_on_in_the_story() {
     let MainEffect::Do(deed) = start.main_button().effect else { panic!("a deed") };
     let (by_hand, by_button) = (press(&start, "Pause A"), arrived(after(&start, deed)));
     assert!(by_hand.shows_slide());
-    assert_eq!((&by_hand.edits, by_hand.story.slide), (&by_button.edits, by_button.story.slide));
+    assert_eq!(
+        (by_hand.edits(), by_hand.story.slide()),
+        (by_button.edits(), by_button.story.slide())
+    );
 }
 
 #[test]
@@ -173,19 +176,19 @@ fn random_presses_give_a_link_that_replays_the_same_run() {
         for _ in 0..5 {
             let all = offered(&state);
             let (_, act) = all[draws.up_to(all.len() as u64 - 1) as usize];
-            state = after(&state, Action::Hand(act, state.head.at));
+            state = after(&state, Action::Hand(act, state.head().at));
             state = play(state, draws.up_to(80) as u32).0;
         }
         state = after(&state, Action::Playback(PlaybackAction::Pause));
         let link = Route::of(&state);
         let Route::Lesson { place, .. } = Route::parse(&link) else { panic!("{link}") };
-        let opened = State::open((*state.lesson).clone(), &place).expect("it opens");
-        assert_eq!((opened.head, &opened.notices.notes), (state.head, &Vec::new()), "{link}");
+        let opened = State::open((**state.lesson()).clone(), &place).expect("it opens");
+        assert_eq!((opened.head(), opened.page.link_notes()), (state.head(), &[][..]), "{link}");
         assert_eq!(offered(&opened), offered(&state), "{link}");
-        let until = format!(" {}", state.show.run.compiled.plan.until);
-        assert!(opened.edits.iter().all(|edit| !edit.ends_with(&until)), "{:?}", opened.edits);
-        if state.edits == opened.edits {
-            assert_eq!(opened.show.hash(), state.show.hash());
+        let until = format!(" {}", state.show().run.compiled.plan.until);
+        assert!(opened.edits().iter().all(|edit| !edit.ends_with(&until)), "{:?}", opened.edits());
+        if state.edits() == opened.edits() {
+            assert_eq!(opened.show().hash(), state.show().hash());
         }
     }
 }
@@ -194,11 +197,11 @@ fn random_presses_give_a_link_that_replays_the_same_run() {
 fn a_lesson_chooses_its_picture_and_the_learner_and_old_links_choose_another() {
     let shown = |state: &State| {
         let Route::Lesson { place, .. } = Route::parse(&Route::of(state)) else { panic!() };
-        let again = State::open((*state.lesson).clone(), &place).expect("it opens");
-        assert_eq!(again.selection.view, state.selection.view);
-        state.selection.view
+        let again = State::open((**state.lesson()).clone(), &place).expect("it opens");
+        assert_eq!(again.stage.front(), state.stage.front());
+        state.stage.front()
     };
-    let choose = |state: &State, view| after(state, Action::Select(SelectAction::View(view)));
+    let choose = |state: &State, view| after(state, Action::Stage(StageAction::Front(view)));
     let cluster = open("break-it", "lost");
     assert_eq!((shown(&cluster), shown(&race())), (View::Cluster, View::Diagram));
     assert!(cluster.shows_both_pictures() && race().shows_both_pictures());
@@ -207,7 +210,7 @@ fn a_lesson_chooses_its_picture_and_the_learner_and_old_links_choose_another() {
     assert_eq!(shown(&choose(&cluster, View::Diagram)), View::Diagram);
     assert_eq!(shown(&choose(&race(), View::Cluster)), View::Cluster);
     let Route::Lesson { place, .. } = Route::parse("#/lesson/a?view=topology") else { panic!() };
-    assert_eq!((place.view, place.workbench), (View::Cluster, true));
+    assert_eq!((place.picture, place.workbench), (Some(PictureChoice::Front(View::Cluster)), true));
 }
 
 #[test]
@@ -219,10 +222,11 @@ fn every_offer_and_its_ordinary_press_do_what_the_main_button_does() {
             let MainEffect::Do(main) = state.main_button().effect else { panic!("{}", part.id) };
             let wanted = arrived(state.after(main));
             let picture =
-                state.show.cluster().picture(state.head.moment(), &state.cluster_options());
+                state.show().cluster().picture(state.head().moment(), &state.cluster_options());
             let acts = [Some(Act::Deed), offer.same_as];
             let shown = buttons(&picture).into_iter().filter(|(_, act)| acts.contains(&Some(*act)));
-            let done = shown.map(|(_, act)| arrived(state.after(Action::Hand(act, state.head.at))));
+            let done =
+                shown.map(|(_, act)| arrived(state.after(Action::Hand(act, state.head().at))));
             let reached = Vec::from_iter(done.map(|done| Route::of(&done)));
             assert!(!reached.is_empty(), "{} #{}", lesson.id, part.id);
             assert!(
@@ -237,12 +241,12 @@ fn every_offer_and_its_ordinary_press_do_what_the_main_button_does() {
 
 #[test]
 fn the_workbench_opens_on_the_diagram_and_a_link_keeps_the_choice() {
-    let tools = open("break-it", "expired").after(Action::Page(PageAction::Workbench(true)));
-    let calm = tools.after(Action::Select(SelectAction::View(View::Diagram)));
-    let dense = tools.after(Action::Page(PageAction::EveryMessage(true)));
-    let picture = |state: &State| (state.selection.view, state.shows_full_picture());
+    let tools = open("break-it", "expired").after(Action::Workbench(WorkbenchAction::Open(true)));
+    let calm = tools.after(Action::Stage(StageAction::Front(View::Diagram)));
+    let dense = tools.after(Action::Workbench(WorkbenchAction::EveryMessage(true)));
+    let picture = |state: &State| (state.stage.front(), state.shows_full_picture());
     for (state, wanted) in [
-        (tools.after(Action::Select(SelectAction::View(View::Cluster))), (View::Cluster, false)),
+        (tools.after(Action::Stage(StageAction::Front(View::Cluster))), (View::Cluster, false)),
         (tools, (View::Diagram, false)),
         (calm, (View::Diagram, false)),
         (dense, (View::Diagram, true)),
@@ -250,23 +254,23 @@ fn the_workbench_opens_on_the_diagram_and_a_link_keeps_the_choice() {
         let Route::Lesson { place, .. } = Route::parse(&Route::of(&state)) else {
             panic!("no lesson")
         };
-        let linked = State::open((*state.lesson).clone(), &place).expect("it opens");
+        let linked = State::open((**state.lesson()).clone(), &place).expect("it opens");
         assert_eq!([picture(&state), picture(&linked)], [wanted; 2]);
     }
 }
 
 #[test]
 fn each_arrow_of_the_history_can_be_lost() {
-    let state = open("break-it", "lost").after(Action::Select(SelectAction::View(View::Diagram)));
+    let state = open("break-it", "lost").after(Action::Stage(StageAction::Front(View::Diagram)));
     let is_arrow =
-        |mark: &&Mark| matches!(mark.shape, Shape::Message { .. }) && mark.from < state.head.at;
-    let arrows = Vec::from_iter(state.show.picture.marks.iter().filter(is_arrow));
+        |mark: &&Mark| matches!(mark.shape, Shape::Message { .. }) && mark.from < state.head().at;
+    let arrows = Vec::from_iter(state.show().picture.marks.iter().filter(is_arrow));
     assert!(arrows.len() > 3);
     for arrow in arrows {
         let chosen = state.after(Action::Select(SelectAction::Event(arrow.event.0)));
         let id = chosen.chosen_message().expect("an arrow is a message");
-        let lost = chosen.after(Action::Hand(Act::Lose(id), chosen.head.at));
-        assert!(lost.show.run.record.message(id).lost.is_some() && lost.head.at <= arrow.from);
+        let lost = chosen.after(Action::Hand(Act::Lose(id), chosen.head().at));
+        assert!(lost.show().run.record.message(id).lost.is_some() && lost.head().at <= arrow.from);
     }
 }
 
@@ -274,14 +278,14 @@ fn each_arrow_of_the_history_can_be_lost() {
 fn the_cluster_shows_a_detail_from_the_part_that_explains_it() {
     assert!(open("one-redis", "granted").cluster_options().random_values);
     let explained = open("redlock", "validity");
-    let before = open("redlock", &explained.lesson.beats[0].id).cluster_options();
+    let before = open("redlock", &explained.lesson().beats[0].id).cluster_options();
     assert!(before.hides_deadlines && !before.random_values);
     assert!(!explained.cluster_options().hides_deadlines);
     let tells_validity =
-        |state: &State| format!("{:?}", state.show.picture.marks).contains("valid for");
+        |state: &State| format!("{:?}", state.show().picture.marks).contains("valid for");
     assert!(
         tells_validity(&explained)
-            && !tells_validity(&open("redlock", &explained.lesson.beats[0].id))
+            && !tells_validity(&open("redlock", &explained.lesson().beats[0].id))
     );
     let place = Destination { part: Some("granted".into()), ..Destination::default() };
     let without_key = State::open(crate::support::released("04-one-redis"), &place).unwrap();
@@ -296,18 +300,18 @@ fn in_exercise(id: &str) -> State {
 #[test]
 fn a_message_that_is_still_held_at_the_runs_limit_can_be_delivered() {
     let state = in_exercise("lease-expiration");
-    let mut events = state.show.run.record.events.iter();
+    let mut events = state.show().run.record.events.iter();
     let write = events.find(|event| matches!(event.note(), Some(Testimony::Write(..)))).unwrap();
     let delay = Act::AtRow { fault: RowFault::Delay(write.message().unwrap()), plays: false };
     let end = Action::Playback(PlaybackAction::End);
-    let at_limit = state.after(Action::Hand(delay, state.head.at)).after(end.clone());
+    let at_limit = state.after(Action::Hand(delay, state.head().at)).after(end.clone());
     let MainButton { label, effect: MainEffect::Do(deliver) } = at_limit.main_button() else {
         panic!("it stays in the lesson")
     };
     assert_eq!(label, "Deliver the message");
     let delivered = at_limit.after(deliver).after(end);
-    assert!(delivered.has_solved() && delivered.notices.notice.is_none());
-    assert_eq!(grade_exercise(&state.lesson, Level::Help, &delivered.edits).grade, Grade::Passed);
+    assert!(delivered.has_solved() && delivered.page.notice().is_none());
+    assert_eq!(grade_exercise(state.lesson(), Level::Help, delivered.edits()).grade, Grade::Passed);
 }
 
 #[test]
@@ -316,7 +320,7 @@ fn a_solved_exercise_says_nothing_of_what_is_still_to_come() {
         state.after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(seconds))))
     };
     let state = at(in_exercise("why-a-mutex-does-not-stretch"), 1);
-    let solved = at(state.after(Action::Hand(Act::Pause(ProcId(0)), state.head.at)), 12);
+    let solved = at(state.after(Action::Hand(Act::Pause(ProcId(0)), state.head().at)), 12);
     let words = solved.solution_in_words();
     assert!(solved.has_solved() && !words.contains("30 s") && !words.contains("never"), "{words}");
 }
@@ -334,7 +338,7 @@ fn after_a_harm_of_ones_own_the_hint_has_its_switch() {
 #[test]
 fn a_remark_says_whether_it_names_its_own_time() {
     let state = seek(&open("redlock", "five"), 200);
-    let jumped = after(&state, Action::Hand(Act::JumpClock(ProcId(0)), state.head.at));
+    let jumped = after(&state, Action::Hand(Act::JumpClock(ProcId(0)), state.head().at));
     let remarks = press(&jumped, "Pause B").remarks();
     assert!(remarks.iter().any(|remark| remark.has_time));
     assert!(remarks.iter().all(|remark| remark.has_time == remark.title.starts_with("At ")));

@@ -3,7 +3,7 @@
 use lockscope_core::sim::Micros;
 use lockscope_lesson::live::LiveValue;
 use lockscope_state::action::DragAction;
-use lockscope_state::model::Field;
+use lockscope_state::current_run::Field;
 use lockscope_state::{Action, State};
 
 use super::support::{after, race};
@@ -22,8 +22,8 @@ fn the_original_value_restores_the_original_edits() {
     let open = race();
     for (name, original) in [("pause", "12"), ("lease.ttl", "10")] {
         let changed = typed(open.clone(), name, "20");
-        assert_ne!(changed.show.hash(), open.show.hash());
-        assert_eq!(typed(changed, name, original).edits, open.edits);
+        assert_ne!(changed.show().hash(), open.show().hash());
+        assert_eq!(typed(changed, name, original).edits(), open.edits());
     }
 }
 
@@ -32,20 +32,23 @@ fn a_drag_is_one_undo_step_and_one_branch() {
     let tune = |s| DragAction::Tune(live("lease.ttl"), LiveValue::Duration(Micros::from_secs(s)));
     let held = after(race(), [10, 11, 11, 12, 10, 9, 8].map(tune).map(Action::Drag));
     let done = held.after(Action::Drag(DragAction::LetGo));
-    assert!(held.editing.tuning && !done.editing.tuning);
-    assert_eq!((done.editing.past.len(), done.made()), (1, 1));
+    assert!(held.current.editing().tuning && !done.current.editing().tuning);
+    assert_eq!((done.current.undo().past().len(), done.made()), (1, 1));
 }
 
 #[test]
 fn escape_takes_a_series_of_nudges_back() {
     let nudges = [100_000; 3].map(|by| Action::Drag(DragAction::Nudge(live("pause"), by)));
     let back = after(race(), nudges).after(Action::Drag(DragAction::Revert(live("pause"))));
-    assert_eq!((&back.edits, back.editing.past.len(), back.made()), (&race().edits, 0, 0));
+    assert_eq!(
+        (back.edits(), back.current.undo().past().len(), back.made()),
+        (race().edits(), 0, 0)
+    );
 }
 
 #[test]
 fn a_value_that_the_run_refuses_stays_in_the_field() {
     let state = typed(race(), "lease.ttl", "0");
-    assert!(matches!(state.editing.typed, Some((_, _, Some(_)))));
-    assert_eq!((state.edits, state.editing.wrong), (race().edits, None));
+    assert!(matches!(state.current.editing().typed, Some((_, _, Some(_)))));
+    assert_eq!((state.edits(), &state.current.editing().wrong), (race().edits(), &None));
 }

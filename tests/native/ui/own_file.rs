@@ -1,11 +1,9 @@
 //! A user's own file, from its bytes to the open page.
 
-use std::rc::Rc;
-
 use lockscope_lesson as lesson;
 use lockscope_lesson::Lesson;
-use lockscope_state::address::Route;
-use lockscope_state::own_file::{OwnFile, is_saved_work};
+use lockscope_state::current_run::own_file::{OwnFile, is_saved_work};
+use lockscope_state::links::address::Route;
 
 use super::support::{opened, spoilt};
 
@@ -25,9 +23,8 @@ fn a_scenario_opens_under_the_name_of_its_file() {
     for (name, id) in [("My race.toml", "my-race"), ("锁.md", "9501"), (".md", "scenario")] {
         let (file, lesson) = read(name, SCENARIO.as_bytes());
         assert!(file.problems.is_empty(), "{file:?}");
-        let mut state = opened(lesson.expect("it runs"));
-        state.own_file = Some(Rc::new(file));
-        assert_eq!(state.lesson.title, name);
+        let state = opened(lesson.expect("it runs")).with_own_file(Some(file));
+        assert_eq!(state.lesson().title, name);
         assert_eq!(state.saved_key(), format!("{id}.file"));
         let route = Route::parse(&Route::of(&state));
         assert!(matches!(route, Route::Lesson { place, .. } if place.own_file));

@@ -3,13 +3,15 @@
 use lockscope_core::run::{FAULTS, MenuSlot};
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_state::action::{
-    EditAction, PageAction, PlaybackAction, PresentAction, SelectAction, StoryAction,
+    EditAction, PageAction, PlaybackAction, PresentAction, SelectAction, StageAction, StoryAction,
+    WorkbenchAction,
 };
-use lockscope_state::announcer::Announcement;
-use lockscope_state::faults::MenuChoice;
-use lockscope_state::keyboard::{KeyCommand, Press, command_for};
-use lockscope_state::model::{Act, DialogKind, Panel};
-use lockscope_state::playhead::StepSize;
+use lockscope_state::current_run::faults::MenuChoice;
+use lockscope_state::page::announcer::Announcement;
+use lockscope_state::page::keyboard::{KeyCommand, Press, command_for};
+use lockscope_state::page::{Act, DialogKind};
+use lockscope_state::stage::StepSize;
+use lockscope_state::workbench::Panel;
 use lockscope_state::{Action, State};
 
 use super::support::{opened, race, race_in_workbench};
@@ -68,10 +70,10 @@ fn every_key_of_the_table_does_what_it_says() {
         ("p", opens(Some(Act::Pause))),
         ("c", opens(Some(Act::Crash))),
         ("x", opens(Some(Act::Cut))),
-        ("1", act(Action::Page(PageAction::Panel(Panel::Log)))),
-        ("2", act(Action::Page(PageAction::Panel(Panel::Diagram)))),
-        ("3", act(Action::Page(PageAction::Panel(Panel::Program)))),
-        ("4", act(Action::Page(PageAction::Panel(Panel::Knows)))),
+        ("1", act(Action::Workbench(WorkbenchAction::Panel(Panel::Log)))),
+        ("2", act(Action::Workbench(WorkbenchAction::Panel(Panel::Diagram)))),
+        ("3", act(Action::Workbench(WorkbenchAction::Panel(Panel::Program)))),
+        ("4", act(Action::Workbench(WorkbenchAction::Panel(Panel::Knows)))),
         ("l", Some(KeyCommand::Link)),
     ] {
         assert_eq!(press(&state, keys, true), expected, "{keys}");
@@ -137,14 +139,14 @@ fn what_is_done_to_a_run_is_said_briefly() {
     ]);
     for action in actions {
         let after = state.after(action.clone());
-        let Announcement::Done(words) = &after.notices.spoken.1 else {
+        let Announcement::Done(words) = &after.page.spoken().1 else {
             panic!("{action:?} says nothing")
         };
         let count = words.split_whitespace().count();
         // A new fault is told in full, with its nodes, its time and its length.
         let most = if words.starts_with("Added: ") { 20 } else { 12 };
         assert!(count <= most, "{count} words: {words}");
-        assert_eq!(after.editing.wrong, None, "{action:?}");
+        assert_eq!(after.current.editing().wrong, None, "{action:?}");
         assert!(!words.contains('{'), "an unknown placeholder: {words}");
     }
 }
@@ -153,22 +155,22 @@ fn what_is_done_to_a_run_is_said_briefly() {
 fn a_step_wishes_its_sentence_and_moving_wishes_silence() {
     let state =
         race_in_workbench().after(Action::Playback(PlaybackAction::Step(StepSize::Decision, true)));
-    let Announcement::Step { words, decision: true } = &state.notices.spoken.1 else {
+    let Announcement::Step { words, decision: true } = &state.page.spoken().1 else {
         panic!("it decides")
     };
     assert!(words.ends_with('.'), "{words}");
-    let before = state.notices.spoken.0;
+    let before = state.page.spoken().0;
     let state = state.after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
-    assert_eq!(state.notices.spoken, (before + 1, Announcement::Moving));
-    let grant = state.show.decisions[0];
+    assert_eq!(*state.page.spoken(), (before + 1, Announcement::Moving));
+    let grant = state.show().decisions[0];
     let state = state
         .after(Action::Playback(PlaybackAction::Start))
         .after(Action::Playback(PlaybackAction::Play))
         .after(Action::Playback(PlaybackAction::Reached(grant)));
     assert!(
-        matches!(state.notices.spoken.1, Announcement::Passed { .. }),
+        matches!(state.page.spoken().1, Announcement::Passed { .. }),
         "{:?}",
-        state.notices.spoken.1
+        state.page.spoken().1
     );
 }
 
@@ -179,13 +181,13 @@ fn a_run_of_few_lanes_takes_the_room_of_the_page_again_after_one_of_many() {
         |name: &str| herd.variants.iter().position(|v| v.name == name).expect("it is there");
     let (few, many) = (0, place("fifty"));
     let mut state =
-        opened(herd).after(Action::Page(PageAction::Resize { width: 640, height: 600 }));
-    let alone = state.show.picture.clone();
+        opened(herd).after(Action::Stage(StageAction::Resize { width: 640, height: 600 }));
+    let alone = state.show().picture.clone();
     for act in [Action::Edit(EditAction::Variant(many)), Action::Edit(EditAction::Variant(few))] {
         state = state.after(act);
     }
-    assert_eq!(state.show.picture, alone);
+    assert_eq!(state.show().picture, alone);
     state =
         state.after(Action::Edit(EditAction::Variant(many))).after(Action::Edit(EditAction::Undo));
-    assert_eq!(state.show.picture, alone);
+    assert_eq!(state.show().picture, alone);
 }

@@ -13,7 +13,7 @@ use lockscope_lesson::sandbox::{
     systems,
 };
 use lockscope_state::action::{EditAction, WorkAction};
-use lockscope_state::address::Route;
+use lockscope_state::links::address::Route;
 use lockscope_state::{Action, State};
 
 use super::support::opened;
@@ -32,7 +32,7 @@ fn sandbox() -> Lesson {
 fn built(state: &State, setup: &str, edits: &[&str]) -> State {
     let edits = edits.iter().map(|edit| (*edit).to_owned()).collect();
     let next = state.after(Action::Edit(EditAction::Build(setup.into(), Rc::new(edits))));
-    assert_eq!((&next.editing.wrong, next.run_key().variant.as_str()), (&None, setup));
+    assert_eq!((&next.current.editing().wrong, next.run_key().variant.as_str()), (&None, setup));
     next
 }
 
@@ -45,7 +45,7 @@ fn shown(incident: &Incident) -> State {
     let (setup, edits) = incident.build(&sandbox()).unwrap();
     let edits: Vec<_> = edits.iter().map(String::as_str).collect();
     let state = built(&opened(sandbox()), &setup.to_string(), &edits);
-    assert_eq!(state.edits, edits, "{incident:?}");
+    assert_eq!(state.edits(), edits, "{incident:?}");
     state
 }
 
@@ -84,9 +84,9 @@ fn on_every_system_both_jobs_are_safe_until_something_fails() {
     for system in systems(&sandbox()) {
         for job in Job::ALL {
             let calm = shown(&incident(&system.name, job, Trouble::None));
-            assert!(!calm.show.run.judgement.verdict.harmed(), "{} {job:?}", system.name);
+            assert!(!calm.show().run.judgement.verdict.harmed(), "{} {job:?}", system.name);
             let paused = shown(&incident(&system.name, job, Trouble::Pause));
-            let verdict = &paused.show.run.judgement.verdict;
+            let verdict = &paused.show().run.judgement.verdict;
             let expected = match (system.name.as_str(), job) {
                 // An advisory lock has no TTL, so B waits.
                 ("postgres", _) => (0, Some(0)),
@@ -109,7 +109,7 @@ fn every_trouble_of_an_incident_takes_effect_on_every_system() {
         for trouble in Trouble::ALL {
             let state =
                 shown(&Incident { renews: true, ..incident(&system.name, Job::Deposit, trouble) });
-            assert_eq!(state.show.run.unused_edits, [0; 0], "{} {trouble:?}", system.name);
+            assert_eq!(state.show().run.unused_edits, [0; 0], "{} {trouble:?}", system.name);
         }
     }
 }
@@ -118,8 +118,8 @@ fn every_trouble_of_an_incident_takes_effect_on_every_system() {
 fn a_heartbeat_saves_slow_work() {
     let slow =
         Incident { work: Micros::from_secs(25), ..incident("redis", Job::Deposit, Trouble::None) };
-    assert_eq!(shown(&slow).show.run.judgement.verdict.lost_updates, 1);
-    assert!(!shown(&Incident { renews: true, ..slow }).show.run.judgement.verdict.harmed());
+    assert_eq!(shown(&slow).show().run.judgement.verdict.lost_updates, 1);
+    assert!(!shown(&Incident { renews: true, ..slow }).show().run.judgement.verdict.harmed());
 }
 
 #[test]
@@ -130,11 +130,11 @@ fn a_new_system_keeps_the_faults_that_fit_and_undo_brings_the_rest_back() {
         &TWO_DEPOSITS.replace("redis", "zookeeper"),
         &["set lock.release del", PAUSE],
     );
-    assert_eq!(zookeeper.edits, [PAUSE]);
+    assert_eq!(zookeeper.edits(), [PAUSE]);
     assert!(
         zookeeper
-            .tools
-            .report
+            .workbench
+            .report()
             .as_ref()
             .unwrap()
             .1
@@ -142,7 +142,7 @@ fn a_new_system_keeps_the_faults_that_fit_and_undo_brings_the_rest_back() {
     );
     assert!(zookeeper.defences().iter().all(|(_, switch)| !switch.title.contains("DEL")));
     let back = zookeeper.after(Action::Edit(EditAction::Undo));
-    assert_eq!((back.setup(), &back.edits), (redis.setup(), &redis.edits));
+    assert_eq!((back.setup(), back.edits()), (redis.setup(), redis.edits()));
 }
 
 #[test]
@@ -150,26 +150,27 @@ fn a_link_opens_the_same_run_and_a_damaged_one_says_so() {
     let state = built(&opened(sandbox()), TWO_DEPOSITS, &[PAUSE]);
     let again = following(&Route::of(&state));
     assert_eq!(
-        (again.show.hash(), again.head, &again.notices.notes),
-        (state.show.hash(), state.head, &Vec::new())
+        (again.show().hash(), again.head(), again.page.link_notes()),
+        (state.show().hash(), state.head(), &[][..])
     );
     for setup in
         ["redis/0s,fly", "mongo/0s", "redis/0s,work", "redis/0s,work:3m", "redis/0s/0s/0s/0s/0s/0s"]
     {
         let damaged = following(&format!("#/lesson/sandbox?run={setup}"));
-        assert_eq!((damaged.variant, damaged.notices.notes.len()), (0, 1), "{setup}");
+        assert_eq!((damaged.variant(), damaged.page.link_notes().len()), (0, 1), "{setup}");
     }
 }
 
 #[test]
 fn a_saved_run_opens_on_a_later_visit() {
     let state = built(&opened(sandbox()), TWO_DEPOSITS, &[]);
-    let state = state.after(Action::Work(WorkAction::Rename(state.work.branch, "Tuesday".into())));
+    let state =
+        state.after(Action::Work(WorkAction::Rename(state.work.branch(), "Tuesday".into())));
     let later = opened(sandbox()).recall(state.to_keep(1), &[2]);
     let [saved] = later.named_runs()[..] else { panic!("one run has a name") };
     assert_eq!(
-        later.after(Action::Work(WorkAction::Branch(saved.id))).show.hash(),
-        state.show.hash()
+        later.after(Action::Work(WorkAction::Branch(saved.id))).show().hash(),
+        state.show().hash()
     );
 }
 
@@ -180,13 +181,13 @@ fn the_lesson_file_passes_its_check_and_gives_the_same_run() {
             let state = shown(&Incident { renews: true, ..incident(&system.name, job, trouble) });
             let name = "A \"quoted\" \\ name\u{7f}".into();
             let text = state
-                .after(Action::Work(WorkAction::Rename(state.work.branch, name)))
+                .after(Action::Work(WorkAction::Rename(state.work.branch(), name)))
                 .lesson_file();
             let lesson = lesson::parse(&text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
             assert_eq!(lesson::check(&lesson).failed, [], "{text}");
             assert_eq!(
                 Run::of(lesson.compile("base", &[]).unwrap()).hash(),
-                state.show.hash(),
+                state.show().hash(),
                 "{text}"
             );
         }
@@ -210,7 +211,7 @@ fn a_released_link_opens_the_same_run_with_one_program_for_both_clients() {
     let state = following(&format!(
         "#/lesson/sandbox?v=1.3.sqYs.Pbsm&run={steps}&event=122&e=KwLMJBDM.ACTz&workbench=1"
     ));
-    assert_eq!(state.show.hash(), 0x4dd6_c76b_389a_c6cf);
+    assert_eq!(state.show().hash(), 0x4dd6_c76b_389a_c6cf);
     assert_eq!(state.program_setup().clients[1].program, None);
 }
 
@@ -220,10 +221,10 @@ fn the_text_of_an_incident_ends_as_its_pieces_do_and_marks_the_same_lines() {
         for (job, renews) in [(Job::Deposit, false), (Job::Deposit, true), (Job::Email, false)] {
             let old = shown(&Incident { renews, ..incident(&system.name, job, Trouble::Pause) });
             let setup = old.program_setup();
-            let new = ran(&setup, &Vec::from_iter(old.edits.iter().map(String::as_str)));
-            assert_eq!(new.show.headline.word, old.show.headline.word, "{setup}");
+            let new = ran(&setup, &Vec::from_iter(old.edits().iter().map(String::as_str)));
+            assert_eq!(new.show().headline.word, old.show().headline.word, "{setup}");
             // `spawn` is an event of its own.
-            assert!(renews || new.show.hash() == old.show.hash(), "{setup}");
+            assert!(renews || new.show().hash() == old.show().hash(), "{setup}");
             for mark in [&old.line_marks()[0][0], &new.line_marks()[0][0]] {
                 assert_eq!((mark.kind, mark.label.as_str()), (MarkKind::Fault, "pause A for 15s"));
                 assert!(setup.program(0).lines().nth(mark.line).unwrap().starts_with("write"));
@@ -242,14 +243,14 @@ fn each_example_is_safe_and_its_link_and_its_lesson_file_give_the_same_run() {
             let setup = empty.with_example(example, &sandbox());
             let state = ran(&setup, &[]);
             assert!(
-                state.show.headline.word.starts_with("Safe"),
+                state.show().headline.word.starts_with("Safe"),
                 "{setup}: {}",
-                state.show.headline.word
+                state.show().headline.word
             );
-            assert_eq!(following(&Route::of(&state)).show.hash(), state.show.hash());
+            assert_eq!(following(&Route::of(&state)).show().hash(), state.show().hash());
             let lesson = lesson::parse(&state.lesson_file()).unwrap();
             assert_eq!(lesson::check(&lesson).failed, [], "{setup}");
-            assert_eq!(Run::of(lesson.compile("base", &[]).unwrap()).hash(), state.show.hash());
+            assert_eq!(Run::of(lesson.compile("base", &[]).unwrap()).hash(), state.show().hash());
         }
     }
 }
@@ -259,7 +260,7 @@ fn a_pause_loses_a_deposit_and_doubles_an_email() {
     let empty = with_program("redis", "");
     let verdicts = empty.examples(&sandbox()).into_iter().map(|example| {
         let state = ran(&empty.with_example(example, &sandbox()), &[PAUSE]);
-        let verdict = &state.show.run.judgement.verdict;
+        let verdict = &state.show().run.judgement.verdict;
         (verdict.lost_updates, verdict.duplicate_work)
     });
     assert_eq!(Vec::from_iter(verdicts), [(1, Some(0)), (0, Some(1))]);
@@ -286,7 +287,7 @@ fn one_press_lets_all_clients_renew() {
     let slow = "acquire\nread balance\nwork 25s\nwrite balance = balance + amount\nrelease";
     let mended = insertion(slow, None, &Word::of("heartbeat").unwrap()).applied(slow);
     let harms =
-        |program| ran(&with_program("redis", program), &[]).show.run.judgement.verdict.harmed();
+        |program| ran(&with_program("redis", program), &[]).show().run.judgement.verdict.harmed();
     assert!(harms(slow) && !harms(&mended));
 }
 
@@ -331,8 +332,8 @@ fn a_link_carries_any_text_within_the_limits() {
     ] {
         let text = lockscope_core::run::link::encode(&with_program("redis", &program).to_string());
         let state = following(&format!("#/lesson/sandbox?run={text}"));
-        assert_eq!(state.variant, 0);
-        assert!(state.notices.notes[0].contains(why), "{:?}", state.notices.notes);
+        assert_eq!(state.variant(), 0);
+        assert!(state.page.link_notes()[0].contains(why), "{:?}", state.page.link_notes());
     }
 }
 
@@ -351,7 +352,7 @@ fn another_system_replaces_an_example_but_nothing_typed() {
 #[test]
 fn a_program_from_a_link_has_the_small_budget() {
     let state = built(&opened(sandbox()), "redis~balance = 1~0s:loop\nsleep 1ms\nend~", &[]);
-    assert_eq!(state.show.run.limit().map(|limit| limit.0), Some(Limit::Budget));
+    assert_eq!(state.show().run.limit().map(|limit| limit.0), Some(Limit::Budget));
 }
 
 #[test]

@@ -10,14 +10,16 @@ use lockscope_lesson::{Class, Level};
 use lockscope_state::action::{
     AnswerAction, EditAction, PlaybackAction, StoryAction, TaskAction, WorkAction,
 };
-use lockscope_state::answer::{CommittedAnswer, ResourceOutcome};
-use lockscope_state::playhead::Playhead;
-use lockscope_state::saved_store::{
+use lockscope_state::current_run::Snapshot;
+use lockscope_state::saved_work::format as saved_format;
+use lockscope_state::saved_work::lesson_work::{SavedWork, Undo};
+use lockscope_state::saved_work::store::{
     Imported, KEY, OLD_KEY, SavedStore, StorageStatus, TextStorage, import_summary,
 };
-use lockscope_state::saved_work::{SavedWork, Undo};
-use lockscope_state::script::Content;
-use lockscope_state::{Action, Destination, MOST_UNDO, Snapshot, State, saved_format};
+use lockscope_state::stage::Playhead;
+use lockscope_state::story::answer::{CommittedAnswer, ResourceOutcome};
+use lockscope_state::story::script::Content;
+use lockscope_state::{Action, Destination, MOST_UNDO, State};
 
 use super::support::{after, guessed, race, race_lesson};
 use crate::support::storage::Browser;
@@ -35,18 +37,18 @@ fn found(browser: &Browser, lesson: &str) -> SavedWork {
 fn reload(state: &State, browser: &Browser, tab: u64) -> State {
     let place = Destination {
         variant: Some(state.run_key().variant),
-        edits: Some(state.edits.clone()),
-        event: state.head.event,
-        level: state.tasks.level,
+        edits: Some(state.edits().to_vec()),
+        event: state.head().event,
+        level: state.story.level(),
         ..Destination::default()
     };
-    let kept = found(browser, &state.lesson.id);
+    let kept = found(browser, &state.lesson().id);
     State::open(race_lesson(), &place).expect("it runs").recall(kept, &[tab])
 }
 
 /// Saves the page's work. Returns it merged with the work already stored.
 fn keep(state: &State, browser: &Browser, tab: u64) -> SavedWork {
-    SavedStore::default().keep(browser, &state.lesson.id, &state.to_keep(tab))
+    SavedStore::default().keep(browser, &state.lesson().id, &state.to_keep(tab))
 }
 
 #[test]
@@ -55,7 +57,7 @@ fn everything_survives_a_reload() {
     let acts = (0..MOST_UNDO + 8)
         .map(|n| Action::Edit(EditAction::Add(format!("at {}ms send resource 1", 100 + n))));
     // Earlier releases asked for more than the answer. What they saved must stay.
-    let mut old = (*guessed(race(), 1).work.kept).clone();
+    let mut old = (**guessed(race(), 1).work.kept()).clone();
     (old.answers[0].said, old.answers[0].looked) =
         (Some(said.clone()), Some(ResourceOutcome::Rejected));
     let mut state = race().recall(old, &[]);
@@ -71,31 +73,32 @@ fn everything_survives_a_reload() {
         let browser = Browser::default();
         keep(&state, &browser, 7);
         let again = reload(&state, &browser, 7);
-        assert_eq!(again.work.kept.branches.list(), state.work.kept.branches.list());
-        assert_eq!(again.answers.guesses[0], Some(said.clone()));
-        assert_eq!(again.work.kept.answers[0].looked, Some(ResourceOutcome::Rejected));
-        assert_eq!(again.tasks.solved, state.tasks.solved);
+        assert_eq!(again.work.kept().branches.list(), state.work.kept().branches.list());
+        assert_eq!(again.story.answers().guesses[0], Some(said.clone()));
+        assert_eq!(again.work.kept().answers[0].looked, Some(ResourceOutcome::Rejected));
+        assert_eq!(again.story.tasks().solved, state.story.tasks().solved);
         assert_eq!(
-            (again.editing.past.len(), again.editing.future.len()),
-            (state.editing.past.len(), state.editing.future.len())
+            (again.current.undo().past().len(), again.current.undo().future().len()),
+            (state.current.undo().past().len(), state.current.undo().future().len())
         );
         let (mut one, mut two) = (state, again);
-        while !one.editing.past.is_empty() {
+        while !one.current.undo().past().is_empty() {
             (one, two) = (
                 one.after(Action::Edit(EditAction::Undo)),
                 two.after(Action::Edit(EditAction::Undo)),
             );
             assert_eq!(
-                (&one.edits, one.head, one.tasks.level),
-                (&two.edits, two.head, two.tasks.level)
+                (one.edits(), one.head(), one.story.level()),
+                (two.edits(), two.head(), two.story.level())
             );
         }
         assert!(
-            two.editing.past.is_empty() && one.editing.future.len() == two.editing.future.len()
+            two.current.undo().past().is_empty()
+                && one.current.undo().future().len() == two.current.undo().future().len()
         );
         assert_eq!(
-            one.after(Action::Edit(EditAction::Redo)).edits,
-            two.after(Action::Edit(EditAction::Redo)).edits
+            one.after(Action::Edit(EditAction::Redo)).edits(),
+            two.after(Action::Edit(EditAction::Redo)).edits()
         );
     }
 }
@@ -107,7 +110,7 @@ fn what_was_answered_can_be_forgotten_and_stays_forgotten() {
     keep(&state, &browser, 1);
     let forgot = state.after(Action::Work(WorkAction::Forget));
     keep(&forgot, &browser, 1);
-    assert_eq!(reload(&forgot, &browser, 1).answers.guesses[0], None);
+    assert_eq!(reload(&forgot, &browser, 1).story.answers().guesses[0], None);
 }
 
 #[test]
@@ -121,13 +124,13 @@ fn cards_stay_sorted_and_their_runs_are_no_branches() {
         Action::Answer(AnswerAction::Sort(Class::Efficiency)),
     ];
     let sorted = after(first, acts);
-    assert!(sorted.work.kept.branches.list().is_empty());
+    assert!(sorted.work.kept().branches.list().is_empty());
     let browser = Browser::default();
     keep(&sorted, &browser, 1);
     let kept = found(&browser, &lesson.id);
     let again = State::open(lesson, &Destination::default()).expect("it runs").recall(kept, &[1]);
-    assert_eq!(again.answers.trays, sorted.answers.trays);
-    assert!(again.answers.trays[0].is_some() && again.answers.trays[3].is_some());
+    assert_eq!(again.story.answers().trays, sorted.story.answers().trays);
+    assert!(again.story.answers().trays[0].is_some() && again.story.answers().trays[3].is_some());
 }
 
 #[test]
@@ -150,12 +153,12 @@ fn a_step_back_is_kept_although_what_it_takes_back_was_kept_before() {
         (Action::Edit(EditAction::Undo), [0, 2]),
     ];
     for (step, lists) in steps {
-        let keeps = state.work.keeps;
+        let keeps = state.work.keeps();
         state = state.after(step);
-        assert!(state.work.keeps > keeps);
+        assert!(state.work.keeps() > keeps);
         keep(&state, &browser, 1);
         let again = reload(&state, &browser, 1);
-        assert_eq!([again.editing.past.len(), again.editing.future.len()], lists);
+        assert_eq!([again.current.undo().past().len(), again.current.undo().future().len()], lists);
     }
 }
 
@@ -177,43 +180,44 @@ fn two_tabs_on_one_storage_lose_nothing() {
     let merged = keep(&two, &browser, 2);
     let two = two.after(Action::Work(WorkAction::TakeOver(Rc::new(merged))));
     let hear = |state: &State, browser: &Browser| {
-        state.after(Action::Work(WorkAction::TakeOver(Rc::new(found(browser, &state.lesson.id)))))
+        state.after(Action::Work(WorkAction::TakeOver(Rc::new(found(browser, &state.lesson().id)))))
     };
-    let (keeps, one) = (one.work.keeps, hear(&one, &browser));
+    let (keeps, one) = (one.work.keeps(), hear(&one, &browser));
     assert_eq!(
-        one.work.keeps, keeps,
+        one.work.keeps(),
+        keeps,
         "what was heard need not be written again, or two tabs would never rest"
     );
-    assert_eq!(one.work.kept.branches, two.work.kept.branches);
-    assert!(one.work.kept.branches.list().len() >= 4);
+    assert_eq!(one.work.kept().branches, two.work.kept().branches);
+    assert!(one.work.kept().branches.list().len() >= 4);
     assert_eq!(
-        (&one.answers.guesses, &one.tasks.solved),
-        (&two.answers.guesses, &two.tasks.solved)
+        (&one.story.answers().guesses, &one.story.tasks().solved),
+        (&two.story.answers().guesses, &two.story.tasks().solved)
     );
-    assert!(one.answers.guesses[0].is_some() && one.tasks.solved.contains(&true));
+    assert!(one.story.answers().guesses[0].is_some() && one.story.tasks().solved.contains(&true));
     // Each tab has its own undo list.
     let (again_one, again_two) = (reload(&one, &browser, 1), reload(&two, &browser, 2));
     assert_eq!(
-        (again_one.editing.past.len(), again_two.editing.past.len()),
-        (one.editing.past.len(), two.editing.past.len())
+        (again_one.current.undo().past().len(), again_two.current.undo().past().len()),
+        (one.current.undo().past().len(), two.current.undo().past().len())
     );
     // A tab whose work was overwritten saves again.
     let over = Browser::default();
     keep(&race().after(Action::Edit(EditAction::Defend(1))), &over, 3);
-    assert_eq!(hear(&one, &over).work.keeps, keeps + 1);
+    assert_eq!(hear(&one, &over).work.keeps(), keeps + 1);
 }
 
 /// A page and a fresh browser storage that hold the work of these states.
 fn page(works: &[&State]) -> (SavedStore, Browser) {
     let (mut store, browser) = (SavedStore::default(), Browser::default());
     for state in works {
-        store.keep(&browser, &state.lesson.id, &state.to_keep(1));
+        store.keep(&browser, &state.lesson().id, &state.to_keep(1));
     }
     (store, browser)
 }
 
 fn came(state: &State, new: usize) -> Imported {
-    Imported { lesson: state.lesson.id.clone(), new, gone: 0 }
+    Imported { lesson: state.lesson().id.clone(), new, gone: 0 }
 }
 
 #[test]
@@ -225,7 +229,7 @@ fn branches_go_into_a_file_and_come_back_elsewhere() {
             Action::Edit(EditAction::Add("at 5s crash client-b".into())),
         ],
     );
-    let state = state.after(Action::Work(WorkAction::Rename(state.work.branch, "mine".into())));
+    let state = state.after(Action::Work(WorkAction::Rename(state.work.branch(), "mine".into())));
     let (mut store, browser) = page(&[&state]);
     let file = store.file(&browser);
     assert!(file.contains("\"name\": \"mine\"") && file.contains("at 5s crash client-b"), "{file}");
@@ -235,12 +239,12 @@ fn branches_go_into_a_file_and_come_back_elsewhere() {
     let loaded = load(&mut store, &file);
     assert_eq!(loaded, Ok(vec![came(&state, 2)]), "the run that both began with is one");
     let all = reload(&other, &browser, 1);
-    assert_eq!(all.work.kept.branches.list().len(), 4);
+    assert_eq!(all.work.kept().branches.list().len(), 4);
     assert_eq!(load(&mut store, &format!("\u{feff}{file}")), Ok(vec![]), "nothing is new");
-    assert_eq!(found(&browser, &state.lesson.id), *all.work.kept);
+    assert_eq!(found(&browser, &state.lesson().id), **all.work.kept());
     assert_eq!(
-        all.editing.past.len(),
-        other.editing.past.len(),
+        all.current.undo().past().len(),
+        other.current.undo().past().len(),
         "a file says nothing of what a tab can undo"
     );
 }
@@ -254,34 +258,34 @@ fn a_file_brings_back_what_was_deleted_since_and_deletes_nothing() {
             Action::Edit(EditAction::Add("at 5s crash client-b".into())),
         ],
     );
-    let gone = state.work.kept.branches.list()[1].id;
+    let gone = state.work.kept().branches.list()[1].id;
     let state = state.after(Action::Work(WorkAction::Rename(gone, "mine".into())));
     let (mut store, browser) = page(&[&state]);
     let file = store.file(&browser);
     let deleted = state.after(Action::Work(WorkAction::Delete(gone)));
-    assert!(deleted.work.kept.branches.get(gone).is_none());
-    store.keep(&browser, &state.lesson.id, &deleted.to_keep(1));
+    assert!(deleted.work.kept().branches.get(gone).is_none());
+    store.keep(&browser, &state.lesson().id, &deleted.to_keep(1));
     let later = store.file(&browser);
     assert_eq!(store.load(&browser, file.as_bytes()), Ok(vec![came(&state, 1)]));
     // The import restores the deleted branch, even in a tab that knows of the deletion.
-    let all = store.recall(&browser, &state.lesson.id);
+    let all = store.recall(&browser, &state.lesson().id);
     let taken = deleted.after(Action::Work(WorkAction::TakeOver(Rc::new(all.clone()))));
     assert_eq!(
-        taken.work.kept.branches.get(gone).and_then(|b| b.name.clone()).as_deref(),
+        taken.work.kept().branches.get(gone).and_then(|b| b.name.clone()).as_deref(),
         Some("mine")
     );
     keep(&taken, &browser, 1);
-    assert_eq!(reload(&taken, &browser, 1).work.kept.branches.list().len(), 3);
+    assert_eq!(reload(&taken, &browser, 1).work.kept().branches.list().len(), 3);
     // Importing a file exported after the deletion deletes nothing.
     assert_eq!(store.load(&browser, later.as_bytes()), Ok(vec![]));
-    assert_eq!(store.recall(&browser, &state.lesson.id).branches, all.branches);
+    assert_eq!(store.recall(&browser, &state.lesson().id).branches, all.branches);
 }
 
 #[test]
 fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
     let state = after(race(), [Action::Edit(EditAction::Defend(0))]);
     let (mut store, browser) = page(&[&state]);
-    let name = format!("{KEY}{}", state.lesson.id);
+    let name = format!("{KEY}{}", state.lesson().id);
     let text = browser.get(&name).expect("it was written");
     for (from, to, why) in [
         ("{", "", "it is not valid JSON, trailing characters at line 1 column 12"),
@@ -310,19 +314,19 @@ fn a_bad_text_is_refused_with_the_place_and_changes_nothing() {
         // continues without that text.
         let foreign = Browser::with(&name, &spoilt);
         let mut page = SavedStore::default();
-        assert_eq!(page.recall(&foreign, &state.lesson.id), SavedWork::default());
+        assert_eq!(page.recall(&foreign, &state.lesson().id), SavedWork::default());
         assert!(
             matches!(&page.keeping, StorageStatus::Foreign(told) if told.contains(why)),
             "{:?}",
             page.keeping
         );
-        page.keep(&foreign, &state.lesson.id, &state.to_keep(1));
+        page.keep(&foreign, &state.lesson().id, &state.to_keep(1));
         assert_eq!(foreign.get(&name).as_ref(), Some(&spoilt));
-        assert_eq!(page.recall(&foreign, &state.lesson.id).branches, state.work.kept.branches);
+        assert_eq!(page.recall(&foreign, &state.lesson().id).branches, state.work.kept().branches);
         page.discard(&foreign);
         assert_eq!(
-            (&page.keeping, found(&foreign, &state.lesson.id).branches),
-            (&StorageStatus::All, state.work.kept.branches.clone())
+            (&page.keeping, found(&foreign, &state.lesson().id).branches),
+            (&StorageStatus::All, state.work.kept().branches.clone())
         );
     }
     for cut in (0..text.len()).step_by(7) {

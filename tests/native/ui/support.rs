@@ -2,8 +2,8 @@
 
 use lockscope_lesson as lesson;
 use lockscope_lesson::{Lesson, Located};
-use lockscope_state::action::{AnswerAction, PageAction, PlaybackAction, StoryAction};
-use lockscope_state::script::Content;
+use lockscope_state::action::{AnswerAction, PlaybackAction, StoryAction, WorkbenchAction};
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, Destination, State};
 
 use crate::support::{released, released_text};
@@ -66,5 +66,8 @@ pub fn guessed(state: State, answer: usize) -> State {
 
 /// Opens [`race_lesson`] in the workbench with every message, where the playhead passes questions.
 pub fn race_in_workbench() -> State {
-    after(race(), [PageAction::Workbench(true), PageAction::EveryMessage(true)].map(Action::Page))
+    after(
+        race(),
+        [WorkbenchAction::Open(true), WorkbenchAction::EveryMessage(true)].map(Action::Workbench),
+    )
 }

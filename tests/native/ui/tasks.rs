@@ -3,16 +3,16 @@
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_lesson::Level;
 use lockscope_state::action::{EditAction, PlaybackAction, SelectAction, TaskAction};
-use lockscope_state::address::Route;
-use lockscope_state::faults::MenuChoice;
-use lockscope_state::tasks::StepStatus;
+use lockscope_state::current_run::faults::MenuChoice;
+use lockscope_state::links::address::Route;
+use lockscope_state::story::tasks::StepStatus;
 use lockscope_state::{Action, Destination, State};
 
 use super::support::{after, open, opened, race_in_workbench, spoilt};
 use crate::support::{inject, lessons, released};
 
 fn variant(state: &State) -> &str {
-    state.lesson.variants[state.variant].name.as_str()
+    state.lesson().variants[state.variant()].name.as_str()
 }
 
 const BREAK_IT: &str = "01-break-it";
@@ -29,12 +29,12 @@ fn only_a_change_fulfils_a_task() {
             assert_eq!(variant(&state), task.variant, "{file}");
             // Watching to the end is not enough.
             let watched = state.after(Action::Playback(PlaybackAction::End));
-            assert!(!watched.at_goal() && !watched.tasks.solved[index], "{file} {level:?}");
+            assert!(!watched.at_goal() && !watched.story.tasks().solved[index], "{file} {level:?}");
             // The solution loads at once, and never counts as the learner's own.
             let solved = watched.after(Action::Task(TaskAction::Solve));
             assert!(solved.shows_solution() && !solved.at_goal(), "{file} {level:?}");
             let seen = solved.after(Action::Playback(PlaybackAction::End));
-            assert!(seen.at_goal() && !seen.tasks.solved[index], "{file} {level:?}");
+            assert!(seen.at_goal() && !seen.story.tasks().solved[index], "{file} {level:?}");
             // Its link does not make it the learner's own either.
             let Route::Lesson { place, .. } = Route::parse(&Route::of(&seen)) else {
                 panic!("{file}")
@@ -42,13 +42,13 @@ fn only_a_change_fulfils_a_task() {
             let linked = State::open(lesson.clone(), &place).expect(file);
             assert!(linked.at_goal() && !linked.has_solved(), "{file} {level:?}");
             let edits = task.solution.iter().map(|edit| edit.text.clone()).collect();
-            let own = state.after(Action::Edit(EditAction::Open(state.variant, edits, 0)));
+            let own = state.after(Action::Edit(EditAction::Open(state.variant(), edits, 0)));
             let own = own.after(Action::Playback(PlaybackAction::End));
-            assert!(own.has_solved() && own.tasks.solved[index], "{file} {level:?}");
+            assert!(own.has_solved() && own.story.tasks().solved[index], "{file} {level:?}");
             // One undo restores the previous edits.
             let back = seen.after(Action::Edit(EditAction::Undo));
-            assert_eq!(back.edits, state.edits, "{file} {level:?}");
-            assert!(!back.at_goal() && !back.tasks.solved[index], "{file} {level:?}");
+            assert_eq!(back.edits(), state.edits(), "{file} {level:?}");
+            assert!(!back.at_goal() && !back.story.tasks().solved[index], "{file} {level:?}");
         }
     }
 }
@@ -59,8 +59,12 @@ fn a_task_opens_on_the_picture_that_it_needs_and_no_single_switch_solves_it() {
     for lesson in lessons() {
         for level in lesson.tasks.iter().map(|task| task.level) {
             let state = opened(lesson.clone()).after(Action::Task(TaskAction::Level(Some(level))));
-            let has_rows = state.cluster().is_none() && state.head.event.is_some();
-            assert!(has_rows == state.task_needs_rows() && !state.workbench, "{}", lesson.id);
+            let has_rows = state.cluster().is_none() && state.head().event.is_some();
+            assert!(
+                has_rows == state.task_needs_rows() && !state.workbench.is_open(),
+                "{}",
+                lesson.id
+            );
             for (index, defence) in state.defences() {
                 let switched = state.after(Action::Edit(EditAction::Defend(index)));
                 if switched.after(Action::Playback(PlaybackAction::End)).at_goal() {
@@ -106,7 +110,7 @@ fn a_goal_is_said_once() {
         ],
     );
     let reached = state.after(Action::Playback(PlaybackAction::End));
-    let words = |state: &State| format!("{:?}", state.notices.spoken.1);
+    let words = |state: &State| format!("{:?}", state.page.spoken().1);
     assert!(words(&reached).contains("You have reached the goal"), "{}", words(&reached));
     let again = after(
         reached,
@@ -125,14 +129,14 @@ fn a_level_survives_the_address_and_the_undo_list() {
     let Route::Lesson { place, .. } = Route::parse(&address) else { panic!("{address}") };
     let again = State::open(released(FENCING), &place).expect("it runs");
     assert_eq!(
-        (again.tasks.level, &again.edits, again.head),
-        (state.tasks.level, &state.edits, state.head)
+        (again.story.level(), again.edits(), again.head()),
+        (state.story.level(), state.edits(), state.head())
     );
     assert_eq!(again.status(0), StepStatus::Given);
     assert_eq!(again.status(1), StepStatus::Done);
     let story = after(state, [Action::Edit(EditAction::Undo), Action::Edit(EditAction::Undo)]);
-    assert_eq!((story.tasks.level, variant(&story)), (None, "base"));
-    assert_eq!(story.after(Action::Edit(EditAction::Redo)).tasks.level, Some(Level::Help));
+    assert_eq!((story.story.level(), variant(&story)), (None, "base"));
+    assert_eq!(story.after(Action::Edit(EditAction::Redo)).story.level(), Some(Level::Help));
     // A link with only a level opens the starting run of that level's task.
     let place = Destination { level: Some(Level::Help), ..Destination::default() };
     let bare = State::open(released(FENCING), &place).expect("it runs");
@@ -140,7 +144,7 @@ fn a_level_survives_the_address_and_the_undo_list() {
     // A lesson that has no such task opens with its story.
     let mut plain = released(BREAK_IT);
     plain.tasks.clear();
-    assert_eq!(State::open(plain, &place).expect("it runs").tasks.level, None);
+    assert_eq!(State::open(plain, &place).expect("it runs").story.level(), None);
 }
 
 #[test]
@@ -148,7 +152,7 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
     let state = open(FENCING).after(Action::Task(TaskAction::Level(Some(Level::Help))));
     let state = after(state, [41, 43, 42].map(|value| Action::Edit(EditAction::Send(value))));
     assert_eq!(
-        state.edits[1..],
+        state.edits()[1..],
         [
             "at 1s send resource 42",
             "at 2s send resource 41",
@@ -156,7 +160,7 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
             "at 4s send resource 42"
         ]
     );
-    assert_eq!(state.head.at, Micros::from_secs(4));
+    assert_eq!(state.head().at, Micros::from_secs(4));
     assert!(state.at_goal());
     // During a run, the token is sent at the playhead. Earlier events do not change.
     let race = after(
@@ -166,7 +170,7 @@ fn tokens_are_sent_one_after_the_other_and_the_learner_sees_each() {
             Action::Edit(EditAction::Send(42)),
         ],
     );
-    assert_eq!(race.edits[1], "at 10500ms send resource 42");
+    assert_eq!(race.edits()[1], "at 10500ms send resource 42");
 }
 
 #[test]
@@ -174,8 +178,8 @@ fn an_address_with_an_endless_edit_is_answered_in_a_sentence() {
     let place =
         Destination { edits: Some(vec!["at 0s ".repeat(20_000)]), ..Destination::default() };
     let state = State::open(released(RACE), &place).expect("it runs");
-    assert_eq!(state.edits, lockscope_state::own_edits(&state.lesson, 0));
-    let [words] = state.notices.notes.as_slice() else { panic!("one sentence") };
+    assert_eq!(state.edits(), lockscope_state::own_edits(state.lesson(), 0));
+    let [words] = state.page.link_notes() else { panic!("one sentence") };
     assert!(
         words.starts_with("The page skipped the invalid edit “at 0s at 0s") && words.len() < 700,
         "{words}"
@@ -190,12 +194,12 @@ fn a_perspective_survives_the_address() {
         other => panic!("{other:?}"),
     };
     let again = placed(&Route::of(&state));
-    assert_eq!(again.selection.perspective.as_ref().map(|e| e.node), Some(ProcId(1)));
-    assert!(again.notices.notes.is_empty(), "{:?}", again.notices.notes);
+    assert_eq!(again.workbench.selection().perspective.as_ref().map(|e| e.node), Some(ProcId(1)));
+    assert!(again.page.link_notes().is_empty(), "{:?}", again.page.link_notes());
     let strange = placed("#/lesson/fencing-tokens?view=as-nobody");
     assert!(
-        strange.selection.perspective.is_none()
-            && strange.notices.notes[0].contains("no node “nobody”")
+        strange.workbench.selection().perspective.is_none()
+            && strange.page.link_notes()[0].contains("no node “nobody”")
     );
 }
 
@@ -207,10 +211,10 @@ fn the_longest_edit_that_the_page_itself_makes_survives_the_address() {
     let sides = MenuChoice::Sides(clients, vec![ProcId(50)]);
     let cut = inject("Cut", ProcId(0), sides, Micros::from_secs(1));
     let broken = state.after(cut);
-    assert!(broken.edits.last().expect("it was made").len() > 500);
+    assert!(broken.edits().last().expect("it was made").len() > 500);
     let Route::Lesson { place, .. } = Route::parse(&Route::of(&broken)) else { panic!("a lesson") };
     let again = State::open(released("13-herd"), &place).expect("it runs");
-    assert_eq!((&again.edits, &again.notices.notes), (&broken.edits, &Vec::new()));
+    assert_eq!((again.edits(), again.page.link_notes()), (broken.edits(), &[][..]));
 }
 
 #[test]
@@ -295,12 +299,12 @@ fn what_is_wrong_with_tasks_evidence_and_links_is_said_at_its_place() {
 fn why_at_the_very_end_asks_about_the_last_event() {
     let ended = race_in_workbench().after(Action::Playback(PlaybackAction::End));
     let asked = ended.after(Action::Select(SelectAction::Why(None)));
-    assert_eq!(asked.selection.chosen, ended.show.last());
+    assert_eq!(asked.workbench.selection().chosen, ended.show().last());
     assert!(
-        asked.selection.asked.is_some()
-            && format!("{:?}", asked.notices.spoken.1).contains("explains the causes"),
+        asked.workbench.selection().asked.is_some()
+            && format!("{:?}", asked.page.spoken().1).contains("explains the causes"),
         "{:?}",
-        asked.notices.spoken
+        asked.page.spoken()
     );
 }
 
@@ -310,11 +314,15 @@ fn a_client_whose_program_is_over_can_be_broken_no_more() {
         race_in_workbench().after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
     let ended = going.after(Action::Playback(PlaybackAction::End));
     for client in [ProcId(0), ProcId(1)] {
-        assert!(!going.show.world(going.head).has_ended(client));
-        assert!(ended.show.world(ended.head).has_ended(client));
+        assert!(!going.show().world(going.head()).has_ended(client));
+        assert!(ended.show().world(ended.head()).has_ended(client));
         let pause = inject("Pause now", client, MenuChoice::None, Micros::from_secs(1));
         let broken = ended.after(pause);
-        assert_eq!(broken.show.run.unused_edits, [ended.edits.len()], "it would change nothing");
+        assert_eq!(
+            broken.show().run.unused_edits,
+            [ended.edits().len()],
+            "it would change nothing"
+        );
     }
 }
 

@@ -1,9 +1,11 @@
 //! The reducer that runs until the workbench's code has loaded.
 
-use lockscope_state::action::{EditAction, PageAction, PlaybackAction, SearchAction, StoryAction};
-use lockscope_state::address::Route;
-use lockscope_state::model::DialogKind;
-use lockscope_state::playhead::StepSize;
+use lockscope_state::action::{
+    EditAction, PageAction, PlaybackAction, SearchAction, StoryAction, WorkbenchAction,
+};
+use lockscope_state::links::address::Route;
+use lockscope_state::page::DialogKind;
+use lockscope_state::stage::StepSize;
 use lockscope_state::{Action, Destination, State};
 
 use super::support::{opened, race_lesson};
@@ -15,7 +17,7 @@ fn every_story_plays_to_its_end_as_it_does_with_the_workbench() {
         let mut lean =
             State::open_without_workbench(lesson.clone(), &Destination::default()).unwrap();
         let mut full = opened(lesson);
-        while full.story.slide < full.story.script.end {
+        while full.story.slide() < full.story.script().end {
             let action = match full.is_travelling() {
                 true => Action::Playback(PlaybackAction::Arrived(full.halts()[0])),
                 false => Action::Story(StoryAction::Next),
@@ -23,7 +25,8 @@ fn every_story_plays_to_its_end_as_it_does_with_the_workbench() {
             lean =
                 lean.after_without_workbench(action.clone()).expect("the story needs no workbench");
             full = full.after(action);
-            let seen = |s: &State| (Route::of(s), s.notices.spoken.clone(), s.show.picture.clone());
+            let seen =
+                |s: &State| (Route::of(s), s.page.spoken().clone(), s.show().picture.clone());
             assert!(seen(&lean) == seen(&full), "{}", Route::of(&full));
         }
     }
@@ -33,9 +36,9 @@ fn every_story_plays_to_its_end_as_it_does_with_the_workbench() {
 fn a_fix_needs_no_workbench_and_a_tool_does() {
     let state = State::open_without_workbench(race_lesson(), &Destination::default()).unwrap();
     let fixed = state.after_without_workbench(Action::Edit(EditAction::Defend(0))).unwrap();
-    assert_eq!(fixed.edits.len(), state.edits.len() + 1);
+    assert_eq!(fixed.edits().len(), state.edits().len() + 1);
     for action in [
-        Action::Page(PageAction::Workbench(true)),
+        Action::Workbench(WorkbenchAction::Open(true)),
         Action::Page(PageAction::Dialog(Some(DialogKind::Share))),
         Action::Search(SearchAction::Compare(None)),
         Action::Playback(PlaybackAction::Step(StepSize::Decision, true)),

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use lockscope_state::saved_store::{SavedStore, TextStorage};
-use lockscope_state::work_file::{self, Opened};
+use lockscope_state::saved_work::store::{SavedStore, TextStorage};
+use lockscope_state::saved_work::work_file::{self, Opened};
 
 use crate::support::seeds;
 

@@ -13,7 +13,7 @@ use lockscope_documents::questions::{NONE_OF_THESE, PrintedQuestion, decided, sh
 use lockscope_documents::scenes::Scenes;
 use lockscope_homework::strings::TEACHERS;
 use lockscope_lesson::{BASE, Lesson, Predict};
-use lockscope_state::script::Script;
+use lockscope_state::story::script::Script;
 use stop::{MEDIUM, SMALL, Stop};
 
 use super::static_page::{Shell, page};

@@ -12,7 +12,7 @@ use lockscope_diagram::{
 };
 use lockscope_documents::prose::{Prose, tag, text_tag};
 use lockscope_lesson::{Beat, Lesson, Predict, anchor};
-use lockscope_state::script::{Content, Script};
+use lockscope_state::story::script::{Content, Script};
 
 /// The width and the greatest height of a picture that has a page to itself.
 pub const LARGE: (i32, i32) = (640, 760);

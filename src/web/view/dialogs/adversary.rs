@@ -7,9 +7,9 @@ use lockscope_adversary::{Kind, MOST_FAULTS, Search};
 use lockscope_core::run::Run;
 use lockscope_narrate::{adversary as words, isolated};
 use lockscope_state::action::EditAction;
-use lockscope_state::adversary::{Choices, goals, worst_first};
-use lockscope_state::model::DialogKind;
-use lockscope_state::shown_run::simulated;
+use lockscope_state::current_run::shown_run::simulated;
+use lockscope_state::page::DialogKind;
+use lockscope_state::workbench::adversary::{Choices, goals, worst_first};
 use lockscope_state::{Action, own_edits, strings};
 use yew::prelude::*;
 
@@ -35,7 +35,7 @@ pub fn has_watched() -> bool {
 /// The way to the dialog. A task leaves the searching to the learner.
 pub fn break_button(StateProps { state, to }: &StateProps) -> Html {
     html! {
-        if state.tasks.level.is_none() {
+        if state.story.level().is_none() {
             { opener(to, DialogKind::Adversary, strings::TRY_TO_BREAK) }
         }
     }
@@ -52,8 +52,8 @@ pub struct AdversaryProps {
 pub fn AdversaryDialog(AdversaryProps { page, linked }: &AdversaryProps) -> Html {
     let StateProps { state, to } = page;
     let run = use_memo(*linked, |linked| {
-        let own = |index| simulated(&state.lesson, index, &own_edits(&state.lesson, index)).ok();
-        linked.and_then(own).map_or_else(|| state.show.run.clone(), Rc::new)
+        let own = |index| simulated(state.lesson(), index, &own_edits(state.lesson(), index)).ok();
+        linked.and_then(own).map_or_else(|| state.show().run.clone(), Rc::new)
     });
     let choices = use_state(|| first_choices(&run, linked.is_some()));
     let attempt = use_state(|| 0);
@@ -69,13 +69,13 @@ pub fn AdversaryDialog(AdversaryProps { page, linked }: &AdversaryProps) -> Html
             progress.stop();
         }
     });
-    let (dispatcher, variant) = (to.clone(), linked.unwrap_or(state.variant));
+    let (dispatcher, variant) = (to.clone(), linked.unwrap_or(state.variant()));
     let on_watch = Callback::from(move |edits| {
         WATCHED.set(true);
         dispatcher.dispatch(Action::Edit(EditAction::Watch(variant, edits)));
     });
     let again = Callback::from(move |()| attempt.set(*attempt + 1));
-    let target = linked.map_or_else(|| state.exact_variant(), |i| state.lesson.variants.get(i));
+    let target = linked.map_or_else(|| state.exact_variant(), |i| state.lesson().variants.get(i));
     let title = target.filter(|_| !state.is_sandbox()).map(|variant| variant.title.as_str());
     let search = progress.search.borrow();
     html! {

@@ -1,9 +1,8 @@
 //! The dialog that compares two runs: their divergence, diagrams, verdicts and differing metrics.
 
-use lockscope_narrate::Ending;
-use lockscope_narrate::isolated;
+use lockscope_narrate::{Ending, isolated};
 use lockscope_state::action::SearchAction;
-use lockscope_state::model::Comparison;
+use lockscope_state::workbench::Comparison;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 

@@ -2,15 +2,14 @@
 
 use lockscope_diagram as diagram;
 use lockscope_narrate as narrate;
-use lockscope_state::address::Route;
-use lockscope_state::lesson_slides;
+use lockscope_state::links::address::Route;
+use lockscope_state::print::lesson_slides;
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
 use super::frame::Dialog;
-use crate::browser;
 use crate::browser::dispatch::Shared;
-use crate::browser::site;
+use crate::browser::{self, site};
 use crate::view::course_frame::{course_frame, stage_frame};
 use crate::view::stage::classroom::{ShareEntries, link_to, use_clipboard};
 use crate::view::stage::slides::PrintSlides;
@@ -36,7 +35,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
                 text: fn(&State) -> String| {
         let (state, clipboard) = (state.clone(), clipboard.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
-            let name = format!("lockscope-{}.{ending}", state.lesson.id);
+            let name = format!("lockscope-{}.{ending}", state.lesson().id);
             if browser::save(&name, kind, &text(&state)) {
                 clipboard.tell(strings::saved_as(&name));
             }
@@ -44,11 +43,11 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
         html! { <button type="button" class="quietly" {onclick}>{ word }</button> }
     };
     let print = Callback::from(|_: MouseEvent| browser::print());
-    let is_on_site = state.own_file.is_none();
+    let is_on_site = state.current.own_file().is_none();
     let more = html! {
         <>
             if is_on_site {
-                <button type="button" class="quietly" onclick={copy(|state| stage_frame(&state.lesson.title, &Route::of(state)))}>
+                <button type="button" class="quietly" onclick={copy(|state| stage_frame(&state.lesson().title, &Route::of(state)))}>
                     { strings::COPY_STAGE_FRAME }
                 </button>
             }
@@ -64,7 +63,7 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
         </>
     };
     let entries = ShareEntries {
-        id: &state.lesson.id,
+        id: &state.lesson().id,
         clipboard: &clipboard,
         on_link: copy(|state| link_to(&Route::of(state))),
         on_embed: is_on_site.then(|| copy(frame)),
@@ -77,11 +76,11 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
 
 /// Links to the lesson's pages for reading and teaching, if the site has them.
 fn class_links(state: &State) -> Html {
-    let stem = state.lesson.stem();
+    let stem = state.lesson().stem();
     let link = |path: String, words: &str| html! { <a class="quietly" href={site::file_url(&path)}>{ words }</a> };
     html! {
-        if state.own_file.is_none() && site::is_built(&stem) && !state.is_sandbox() {
-            if state.lesson.report.is_none() {
+        if state.current.own_file().is_none() && site::is_built(&stem) && !state.is_sandbox() {
+            if state.lesson().report.is_none() {
                 { link(format!("handouts/{stem}.html"), strings::HAND_OUT) }
                 { link(format!("lessons/{stem}-teacher.html"), strings::TEACHER) }
             }
@@ -93,31 +92,31 @@ fn class_links(state: &State) -> Html {
 /// The frame for a course page, and the confirmation. The story starts at its beginning.
 fn frame(state: &State) -> (String, &'static str) {
     let (route, copied) = if state.shows_story() {
-        (Route::story_of(&state.lesson), strings::FRAME_COPIED)
+        (Route::story_of(state.lesson()), strings::FRAME_COPIED)
     } else {
         (Route::of(state), strings::FRAME_OF_RUN_COPIED)
     };
-    course_frame(&state.lesson.title, &route, copied)
+    course_frame(&state.lesson().title, &route, copied)
 }
 
 /// The Mermaid text, and the confirmation after copying it.
 fn mermaid(state: &State) -> (String, &'static str) {
-    let text = narrate::mermaid(&state.show.run);
+    let text = narrate::mermaid(&state.show().run);
     let fits = narrate::fits_mermaid(&text);
     (text, if fits { strings::COPIED } else { narrate::TOO_LONG_FOR_MERMAID })
 }
 
 fn markdown(state: &State) -> String {
-    narrate::markdown(&state.show.run)
+    narrate::markdown(&state.show().run)
 }
 
 fn json(state: &State) -> String {
-    narrate::json(&state.show.run).to_string()
+    narrate::json(&state.show().run).to_string()
 }
 
 /// The full picture in the page's colours. The story's picture leaves messages out.
 fn picture(state: &State) -> String {
-    let run = &state.show.run;
+    let run = &state.show().run;
     diagram::svg_in_theme(
         run,
         &diagram::layout(run, &diagram::Layout::default()),

@@ -5,13 +5,13 @@ use lockscope_core::run::{
     EditForm, EditTarget, FAULTS, FaultSpec, MenuButton, MenuSlot, NodeKind, fault_offers,
 };
 use lockscope_core::sim::{Micros, ProcId, Ratio};
-use lockscope_narrate::{self as narrate, isolated};
+use lockscope_narrate as narrate;
+use lockscope_narrate::isolated;
 use lockscope_state::action::EditAction;
-use lockscope_state::faults::{Injection, MenuChoice, OCCASIONS};
-use lockscope_state::model::Act;
-use lockscope_state::number_field::{in_seconds, seconds};
+use lockscope_state::current_run::faults::{Injection, MenuChoice, OCCASIONS};
+use lockscope_state::current_run::number_field::{in_seconds, seconds};
+use lockscope_state::page::Act;
 use lockscope_state::{Action, State, strings};
-
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -56,7 +56,7 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
     let nodes = state.nodes();
     let me = *node;
     let earlier = use_memo(me, |me| state.earlier_moment(*me));
-    let latest = LONGEST.max(state.show.run.end);
+    let latest = LONGEST.max(state.show().run.end);
     let at =
         typed_moment.as_deref().map_or(*earlier, |text| seconds(text).filter(|at| *at <= latest));
     let bad_moment = typed_moment.is_some() && at.is_none();
@@ -258,7 +258,7 @@ impl Menu<'_> {
 
     /// Why the process cannot be stopped, if it has crashed or finished.
     fn gone(&self) -> WhyNot {
-        let world = self.then.show.world(self.then.head);
+        let world = self.then.show().world(self.then.head());
         match (world.is_down(self.me), world.has_ended(self.me)) {
             (true, _) => Some(strings::DOWN.into()),
             (_, true) => Some(strings::PROGRAM_OVER.into()),
@@ -268,7 +268,7 @@ impl Menu<'_> {
 
     /// Like `buttons`, for a slot whose faults need a running process.
     fn of_process(&self, slot: MenuSlot) -> Vec<Html> {
-        let (gone, halt) = (self.gone(), self.then.show.world(self.then.head).halt(self.me));
+        let (gone, halt) = (self.gone(), self.then.show().world(self.then.head()).halt(self.me));
         let why_not = |fault: &FaultSpec| match (fault.form, halt) {
             // A stop during an equal or stronger stop would change nothing.
             (EditForm::Stop(how), Some((active, until))) if gone.is_none() && active >= how => {
@@ -387,7 +387,7 @@ fn break_process(
     word: &UseStateHandle<String>,
     task: &UseStateHandle<usize>,
 ) -> (Vec<Group>, Group) {
-    let crashes = if menu.then.show.world(menu.then.head).is_down(menu.me) {
+    let crashes = if menu.then.show().world(menu.then.head()).is_down(menu.me) {
         menu.enabled(MenuSlot::Down, &MenuChoice::None)
     } else {
         menu.of_process(MenuSlot::Crash)
@@ -412,7 +412,7 @@ fn before_instruction(menu: &Menu<'_>, word: &UseStateHandle<String>) -> Group {
 
 /// The controls that pause one of several tasks.
 fn one_task(menu: &Menu<'_>, task: &UseStateHandle<usize>) -> Group {
-    let names = menu.then.show.run.names();
+    let names = menu.then.show().run.names();
     let tasks = names.tasks.get(usize::from(menu.me.0)).filter(|t| t.len() > 1)?;
     let chosen = if **task < tasks.len() { **task } else { 0 };
     let options = tasks.iter().enumerate().map(|(i, name)| (i.to_string(), name.clone())).collect();
@@ -460,7 +460,7 @@ fn break_ways(
     let mut peers: Vec<_> = nodes.iter().filter(|n| n.0 != me).cloned().collect();
     let other = other(&peers, **peer)?;
     let choice = MenuChoice::Peer(other);
-    let severed = state.show.world(state.head).is_cut(me, other);
+    let severed = state.show().world(state.head()).is_cut(me, other);
     let mut buttons = menu.enabled(link_slot(severed), &choice);
     let offers_links = !buttons.is_empty();
     if !severed {
@@ -515,9 +515,9 @@ fn sides(
     let near: Vec<ProcId> = others.iter().map(|o| o.0).filter(with).chain([me]).collect();
     let far: Vec<ProcId> = others.iter().map(|o| o.0).filter(|n| !with(n)).collect();
     let nobody = far.is_empty().then(|| strings::NOBODY_LEFT.to_string());
-    let world = state.show.world(state.head);
+    let world = state.show().world(state.head());
     let severed = nobody.is_none() && near.iter().all(|a| far.iter().all(|b| world.is_cut(*a, *b)));
-    let label = &state.show.run.names().node(me).label;
+    let label = &state.show().run.names().node(me).label;
     let buttons =
         menu.buttons(link_slot(severed), &MenuChoice::Sides(near, far), &|_| nobody.clone());
     html! {

@@ -3,11 +3,10 @@
 //! Each uses the native `dialog` element, which traps the focus, closes on Escape and restores the
 //! focus.
 
-use lockscope_state::action::PageAction;
-use lockscope_state::model::DialogKind;
-use lockscope_state::{Action, strings};
-
 use lockscope_narrate::isolated;
+use lockscope_state::action::PageAction;
+use lockscope_state::page::DialogKind;
+use lockscope_state::{Action, strings};
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 

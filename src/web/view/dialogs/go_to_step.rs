@@ -10,13 +10,13 @@ use crate::browser::dispatch::{Dispatcher, Shared};
 
 /// The dialog that jumps to a step by its number.
 pub fn go(state: &Shared<State>, to: &Dispatcher, on_close: Callback<()>) -> Html {
-    let (all, step) = (state.show.stops.len(), state.show.step(state.head));
+    let (all, step) = (state.show().stops.len(), state.show().step(state.head()));
     let (stops, to, done) = (state.clone(), to.clone(), on_close.clone());
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         let number = browser::typed("go-step").and_then(|text| text.trim().parse::<usize>().ok());
         let Some(number) = number.filter(|n| *n <= all) else { return };
-        let stop = number.checked_sub(1).and_then(|i| stops.show.stops.get(i)).copied();
+        let stop = number.checked_sub(1).and_then(|i| stops.show().stops.get(i)).copied();
         to.dispatch(Action::Playback(PlaybackAction::GoTo(stop)));
         done.emit(());
     });

@@ -1,6 +1,6 @@
 //! The dialog with the help and the settings.
 
-use lockscope_state::help::sections;
+use lockscope_state::page::help::sections;
 use lockscope_state::strings;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The settings, which are part of the help dialog.
 
-use lockscope_state::settings::{NamedValues, PageSettings};
+use lockscope_state::page::settings::{ALL, ON_OFF, Setting};
 use lockscope_state::strings;
 use yew::prelude::*;
 
@@ -12,24 +12,32 @@ use crate::view::widgets::{Choice, toggle};
 #[component]
 pub fn Settings() -> Html {
     let again = use_force_update();
-    let change = Callback::from(move |(key, word): (&'static str, String)| {
-        let line = browser::settings().line();
-        browser::change_settings(PageSettings::parse(&format!("{line} {key}={word}")));
-        again.force_update();
-    });
-    let row = |label: &'static str, key: &'static str, words: &[(&str, &str)], value: &str| {
-        let on_choice = change.reform(move |word: String| (key, word));
-        let options: Vec<_> = words.iter().map(|w| (w.0.to_string(), w.1.to_string())).collect();
-        html! { <Choice {label} class="setting" {options} value={value.to_owned()} {on_choice} /> }
+    let row = |setting: &'static Setting| {
+        let again = again.clone();
+        let on_choice = Callback::from(move |word: String| {
+            browser::change_setting(setting, &word);
+            again.force_update();
+        });
+        let now = browser::settings();
+        if setting.choices == ON_OFF {
+            let other = if now.is_on(setting) { "off" } else { "on" };
+            return toggle(
+                setting.label,
+                now.is_on(setting),
+                on_choice.reform(move |_| other.into()),
+            );
+        }
+        let choices = setting.choices.iter();
+        let options =
+            Vec::from_iter(choices.map(|(word, label)| (word.to_string(), label.to_string())));
+        let value = now.get(setting).to_owned();
+        html! { <Choice label={setting.label} class="setting" {options} {value} {on_choice} /> }
     };
-    let now = browser::settings();
-    let switch_letters = change.reform(move |_| ("letters", (!now.letters).word().to_string()));
     translatable(html! {
         <>
-            { row(strings::THEME, "theme", strings::THEMES, now.theme.word()) }
-            { row(strings::MOTION, "motion", strings::MOTIONS, now.motion.word()) }
-            { row(strings::VERBOSITY, "telling", strings::VERBOSITIES, now.verbosity.word()) }
-            { toggle(strings::LETTERS, now.letters, switch_letters) }
+            for setting in ALL {
+                { row(setting) }
+            }
             <p role="status" class="quiet">
                 if browser::forgets() {
                     { strings::FORGETS }

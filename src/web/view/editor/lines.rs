@@ -2,7 +2,7 @@
 
 use lockscope_editor::{Ink, LineMark, MarkKind, Mistake, Note, Span, Word, highlight, strings};
 use lockscope_narrate::isolated;
-use lockscope_state::variables::ClientVariables;
+use lockscope_state::problem::variables::ClientVariables;
 use yew::prelude::*;
 
 use super::variables::{badge, hue_of};

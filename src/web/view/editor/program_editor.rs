@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_editor::{LineMark, MarkKind, Mistake, Word};
-use lockscope_state::layout::Layout;
-use lockscope_state::variables::ClientVariables;
+use lockscope_state::page::layout::Layout;
+use lockscope_state::problem::variables::ClientVariables;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use lockscope_editor::{LineMark, MarkKind, strings};
 use lockscope_narrate::isolated;
+use lockscope_state::problem::variables::ClientVariables;
 use lockscope_state::strings::frame::VARIABLES;
-use lockscope_state::variables::ClientVariables;
 use yew::prelude::*;
 
 /// The class of the hue of the client with this name.

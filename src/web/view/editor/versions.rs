@@ -1,7 +1,7 @@
 //! Around an editor: what has become of the text in the browser's storage, and its earlier versions.
 
+use lockscope_state::saved_work::versions::{Status, Version};
 use lockscope_state::strings;
-use lockscope_state::versions::{Status, Version};
 use yew::prelude::*;
 
 use crate::browser::versioned_draft::VersionedDraft;

@@ -58,7 +58,7 @@ impl Stage<'_> {
                         if self.options.controls != Controls::Few {
                             { speed(page, nodes) }
                             // The workbench has its own.
-                            if self.has_undo && !is_old && !page.state.workbench {
+                            if self.has_undo && !is_old && !page.state.workbench.is_open() {
                                 { undo_button(page) }
                             }
                         }
@@ -72,7 +72,8 @@ impl Stage<'_> {
     /// The pictures, or what replaces them: a sweep, a debate's table or one node's perspective.
     fn pictures(&self) -> Html {
         let (page, state) = (self.page, &self.page.state);
-        let in_perspective = state.selection.perspective.is_some() && state.shows_tools();
+        let in_perspective =
+            state.workbench.selection().perspective.is_some() && state.shows_tools();
         match workbench_chunk::loaded() {
             Some(chunk) if state.shown_sweep().is_some() => (chunk.sweep)(page),
             Some(chunk) if state.shows_claims() => (chunk.claims)(page),

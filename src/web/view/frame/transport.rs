@@ -1,12 +1,12 @@
 //! The transport's buttons: *Play*, *Back*, *Step*, the speed and *Undo*.
 
 use lockscope_state::action::{EditAction, PlaybackAction};
-use lockscope_state::playhead::StepSize;
-use lockscope_state::{Action, SPEEDS, State, strings};
+use lockscope_state::stage::{SPEEDS, StepSize};
+use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use crate::browser::animation::Nodes;
-use crate::browser::dispatch::{Message, StateProps, on_click};
+use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::widgets::{BACK_ICON, Choice, FORWARD_ICON, PAUSE_ICON, PLAY_ICON, icon};
 
 /// The value of `aria-disabled`. Unlike `disabled`, it lets a button keep the focus.
@@ -16,7 +16,7 @@ fn disabled(state: &State, action: &Action) -> Option<&'static str> {
 
 /// Starts and stops time. With `on_renew`, it asks for another run instead.
 pub fn play_button(StateProps { state, to }: &StateProps, on_renew: Option<Callback<()>>) -> Html {
-    let (path, words, action) = if state.playback.playing {
+    let (path, words, action) = if state.playback().playing {
         (PAUSE_ICON, strings::STOP_PLAYING, PlaybackAction::Pause)
     } else if state.at_end() && on_renew.is_none() {
         (PLAY_ICON, strings::REPLAY, PlaybackAction::Play)
@@ -30,7 +30,7 @@ pub fn play_button(StateProps { state, to }: &StateProps, on_renew: Option<Callb
         None => on_click(to, action),
     };
     html! {
-        <button type="button" id="play" class={state.playback.playing.then_some("is-playing")} aria-disabled={is_disabled} {onclick}>
+        <button type="button" id="play" class={state.playback().playing.then_some("is-playing")} aria-disabled={is_disabled} {onclick}>
             { icon(path) }
             <span>{ words }</span>
         </button>
@@ -44,12 +44,12 @@ pub fn step_button(StateProps { state, to }: &StateProps, is_forward: bool) -> H
     } else {
         (BACK_ICON, strings::playground::BACK)
     };
-    let [back, forward] = if state.steps_by_call() || state.workbench {
+    let [back, forward] = if state.steps_by_call() || state.workbench.is_open() {
         [strings::STEP_BACK, strings::STEP_FORWARD]
     } else {
         [strings::ONE_EVENT_BACK, strings::frame::STEP_ONE_EVENT]
     };
-    let size = if state.workbench { state.playback.size } else { StepSize::Event };
+    let size = if state.workbench.is_open() { state.playback().size } else { StepSize::Event };
     let name = if is_forward { forward } else { back };
     let action = Action::Playback(PlaybackAction::Step(size, is_forward));
     html! {
@@ -83,7 +83,7 @@ pub fn undo_button(StateProps { state, to }: &StateProps) -> Html {
 /// The speed, and how much faster a wait runs just now.
 pub fn speed(StateProps { state, to }: &StateProps, nodes: &Nodes) -> Html {
     let options = Vec::from(SPEEDS.map(|speed| (speed.to_string(), strings::speed(speed))));
-    let on_choice = to.0.reform(Message::Action).filter_reform(|speed: String| {
+    let on_choice = to.0.filter_reform(|speed: String| {
         Some(Action::Playback(PlaybackAction::Speed(speed.parse().ok()?)))
     });
     html! {
@@ -93,7 +93,7 @@ pub fn speed(StateProps { state, to }: &StateProps, nodes: &Nodes) -> Html {
                 label={strings::PLAY_SPEED}
                 unseen=true
                 {options}
-                value={state.playback.speed.to_string()}
+                value={state.playback().speed.to_string()}
                 on_choice={move |speed| _ = on_choice.emit(speed)}
             />
         </div>

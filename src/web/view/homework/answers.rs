@@ -2,7 +2,7 @@
 
 use lockscope_homework::{Answer, Grade, Gradebook, Item, Task};
 use lockscope_state::problem::ProblemLink;
-use lockscope_state::versions::{Status, Version};
+use lockscope_state::saved_work::versions::{Status, Version};
 
 use crate::browser::versioned_draft::VersionedDraft;
 

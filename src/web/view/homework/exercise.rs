@@ -25,21 +25,18 @@ thread_local! {
 /// [`State::open`], within the assignment if there is one.
 pub fn open_lesson(lesson: Lesson, place: &Destination) -> Result<State, String> {
     let mut state = State::open(lesson, place)?;
-    LINKED.set(state.edits.clone());
+    LINKED.set(state.edits().to_vec());
     IS_OWN.set(false);
     // A teacher wants to see how a student's run ends.
     if site::author().is_some() && place.event.is_none() {
         state = state.after(Action::Playback(PlaybackAction::End));
     }
-    if is_homework() {
-        state.begin_homework();
-    }
-    Ok(state)
+    Ok(if is_homework() { state.in_homework() } else { state })
 }
 
 /// Whether the run on screen is the one that has opened the lesson.
 pub fn is_linked_run(state: &State) -> bool {
-    LINKED.with_borrow(|linked| *linked == state.edits)
+    LINKED.with_borrow(|linked| *linked == state.edits())
 }
 
 /// What the assignment has of an exercise.
@@ -57,7 +54,8 @@ enum Kept {
 pub fn ExerciseStatus(StateProps { state, .. }: &StateProps) -> Html {
     let redraw = drafts::use_drafts();
     IS_OWN.set(IS_OWN.get() || !is_linked_run(state));
-    let kept = use_memo((state.tasks.level, state.edits.clone(), IS_OWN.get()), |_| keep(state));
+    let kept =
+        use_memo((state.story.level(), state.edits().to_vec(), IS_OWN.get()), |_| keep(state));
     let words = match *kept {
         Kept::NotAssigned => strings::NOT_ASSIGNED,
         Kept::Pass => strings::ANSWER_KEPT,
@@ -86,24 +84,26 @@ pub fn ExerciseStatus(StateProps { state, .. }: &StateProps) -> Html {
 }
 
 fn keep(state: &State) -> Kept {
-    let (Some(level), mut lesson) = (state.tasks.level, Lesson::clone(&state.lesson)) else {
+    let (Some(level), mut lesson) = (state.story.level(), Lesson::clone(state.lesson())) else {
         return Kept::NotAssigned;
     };
     let item = Item::Exercise(lesson.id.clone(), lesson.edition, level);
-    if state.own_file.is_some()
+    if state.current.own_file().is_some()
         || assignment::current().is_none_or(|one| !one.items.contains(&item))
     {
         return Kept::NotAssigned;
     }
-    lesson.scenario.seed = state.own_seed;
+    lesson.scenario.seed = state.current.own_seed();
     let kept = KeptAnswer::of(&item, &Task::Exercise(lesson.clone().into(), level));
-    let passes = |edits: &Vec<String>| grade_exercise(&lesson, level, edits).grade == Grade::Passed;
-    let is_pass = passes(&state.edits);
+    let passes = |edits: &[String]| grade_exercise(&lesson, level, edits).grade == Grade::Passed;
+    let is_pass = passes(state.edits());
     kept.store_again();
     if IS_OWN.get() {
-        kept.attempt(&state.edits, is_pass);
+        kept.attempt(state.edits(), is_pass);
     }
-    if is_pass && IS_OWN.get() || kept.candidates().iter().chain(&kept.draft()).any(passes) {
+    if is_pass && IS_OWN.get()
+        || kept.candidates().iter().chain(&kept.draft()).any(|edits| passes(edits))
+    {
         Kept::Pass
     } else if is_pass {
         Kept::LinkedPass

@@ -1,7 +1,7 @@
 //! The teacher ticks problems and exercises, and gets the link.
 
 use lockscope_homework::{Assignment, Catalogue, Item, LONGEST_NAME, Offer, PAGE, strings};
-use lockscope_state::address::is_local;
+use lockscope_state::links::address::is_local;
 use lockscope_state::strings::LINK_COPIED;
 use yew::prelude::*;
 

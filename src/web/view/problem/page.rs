@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use lockscope_problem::{Problem, Verdict};
-use lockscope_state::layout::Layout;
+use lockscope_state::page::layout::Layout;
 use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
+use lockscope_state::saved_work::versions::Status;
 use lockscope_state::strings::{RESULT, frame, page_title, problem as strings};
-use lockscope_state::versions::Status;
 use yew::prelude::*;
 
 use super::attempt::{Attempt, shown_run, use_report};

@@ -4,11 +4,11 @@ use lockscope_cluster::Caption;
 use lockscope_narrate::Tone;
 use lockscope_problem::RoleMark;
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::caption_markup::caption_markup;
-use lockscope_state::printed_slides;
+use lockscope_state::print::printed_slides;
+use lockscope_state::problem::variables::{ClientVariables, client_variables};
 use lockscope_state::problem::{PackedProblem, client_marks};
+use lockscope_state::stage::caption_markup::caption_markup;
 use lockscope_state::strings::{PICTURE_IS_OLD, problem as strings};
-use lockscope_state::variables::{ClientVariables, client_variables};
 use lockscope_state::{Action, State};
 use yew::prelude::*;
 
@@ -61,7 +61,7 @@ pub fn ProblemStage(
         Replay { marks: client_marks(&packed.problem, state), clients: client_variables(state) };
     use_effect_with(replay, move |replay| on_move.emit(replay.clone()));
     let (is_old, to) = (on_renew.is_some(), props.to.clone());
-    use_effect_with(is_old && state.playback.playing, move |plays_old| {
+    use_effect_with(is_old && state.playback().playing, move |plays_old| {
         if *plays_old {
             to.dispatch(Action::Playback(PlaybackAction::Pause));
         }
@@ -100,11 +100,11 @@ fn caption(state: &State, is_old: bool) -> Caption {
     let of_run = state.caption();
     let text = if is_old {
         PICTURE_IS_OLD
-    } else if let Some(notice) = state.notices.notice {
+    } else if let Some(notice) = state.page.notice() {
         notice
     } else if state.at_end() && of_run.tone != Tone::Harm {
         strings::ENDED
-    } else if state.head.event.is_none() && !state.playback.playing {
+    } else if state.head().event.is_none() && !state.playback().playing {
         strings::BEFORE_PLAYING
     } else {
         return of_run;

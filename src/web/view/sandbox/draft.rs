@@ -52,14 +52,14 @@ pub fn use_setup_draft(page: &StateProps) -> Draft {
 #[hook]
 pub fn use_playing_draft(draft: &Draft) {
     let state = &draft.page.state;
-    let now = (state.playback.playing, state.work.branch);
+    let now = (state.playback().playing, state.work.branch());
     let (before, draft) = (use_mut_ref(|| now), draft.clone());
     use_effect_with(now, move |&(plays, run)| {
         // A run that begins to play as it appears, such as an attack, is meant as it is.
         if before.replace((plays, run)) == (false, run) && plays && draft.is_ahead() {
             let StateProps { state, to } = &draft.page;
             draft.running(|_, _, ()| ()).emit(());
-            let runs = draft.setup.refusal(&state.lesson).is_none();
+            let runs = draft.setup.refusal(state.lesson()).is_none();
             to.dispatch(Action::Playback(if runs {
                 PlaybackAction::Play
             } else {
@@ -129,11 +129,11 @@ impl Draft {
         let draft = self.clone();
         Callback::from(move |value| {
             let (StateProps { state, to }, mut setup) = (&draft.page, (*draft.setup).clone());
-            change(&mut setup, &state.lesson, value);
+            change(&mut setup, state.lesson(), value);
             if state.loses_typed(&draft.setup, &setup) && !confirm(strings::DROP_TYPED) {
                 return;
             }
-            if let Some(why) = setup.refusal(&state.lesson) {
+            if let Some(why) = setup.refusal(state.lesson()) {
                 draft.store(&setup);
                 draft.refused.set(Some((setup, why)));
             } else {
@@ -141,7 +141,7 @@ impl Draft {
                 if setup != *draft.running {
                     to.dispatch(Action::Edit(EditAction::Build(
                         setup.to_string(),
-                        Rc::new(state.edits.clone()),
+                        Rc::new(state.edits().to_vec()),
                     )));
                 }
             }

@@ -16,7 +16,7 @@ use crate::view::widgets::{Choice, toggle};
 
 #[component]
 pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
-    let offered = use_memo((), |()| Vec::from_iter(systems(&state.lesson).cloned()));
+    let offered = use_memo((), |()| Vec::from_iter(systems(state.lesson()).cloned()));
     let shown = state.program_setup().system;
     let first = offered.iter().find(|system| system.name == shown).or(offered.first());
     let answers = use_state_eq(|| Incident {
@@ -29,7 +29,7 @@ pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
     });
     let wrong = use_state_eq(|| None::<String>);
     let (incident, lesson, sender, refuse) =
-        ((*answers).clone(), state.lesson.clone(), to.clone(), wrong.setter());
+        ((*answers).clone(), state.lesson().clone(), to.clone(), wrong.setter());
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         match incident.build(&lesson) {

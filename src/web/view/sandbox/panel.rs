@@ -3,7 +3,7 @@
 use lockscope_lesson::Variant;
 use lockscope_lesson::sandbox::{Example, services};
 use lockscope_narrate::isolated;
-use lockscope_state::model::DialogKind;
+use lockscope_state::page::DialogKind;
 use lockscope_state::{Destination, State, strings};
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ use crate::view::workbench::edits::faults;
 pub fn or_example(state: State, place: &Destination) -> State {
     // A run that was exported from the sandbox has its id, and the state does not know its file yet.
     let is_sandbox = state.is_sandbox() && !place.own_file;
-    let is_empty = is_sandbox && place.variant.is_none() && state.edits.is_empty();
+    let is_empty = is_sandbox && place.variant.is_none() && state.edits().is_empty();
     if !is_empty || drafts::draft(&state.draft_key()).is_some() {
         return state;
     }
@@ -35,7 +35,7 @@ pub fn or_example(state: State, place: &Destination) -> State {
 pub fn sandbox(props: &StateProps) -> Html {
     html! {
         <>
-            <h1>{ isolated(props.state.run_name().unwrap_or(&props.state.lesson.title)) }</h1>
+            <h1>{ isolated(props.state.run_name().unwrap_or(&props.state.lesson().title)) }</h1>
             <Controls ..props.clone() />
         </>
     }
@@ -47,17 +47,17 @@ fn Controls(page: &StateProps) -> Html {
     use_playing_draft(&draft);
     let texts = use_texts(&draft);
     let system = draft.setup.system.clone();
-    let examples = use_memo(system.clone(), |_| draft.setup.examples(&state.lesson));
+    let examples = use_memo(system.clone(), |_| draft.setup.examples(state.lesson()));
     let choose =
         draft.running(|setup, lesson, system: String| *setup = setup.on_system(&system, lesson));
     translatable(html! {
         <div class={classes!("setup", draft.is_ahead().then_some("is-ahead"))}>
             <div class="beside-editor">
                 <p>{ strings::frame::ABOUT_SANDBOX }</p>
-                { system_choice(services(&state.lesson), strings::LOCK_SERVICE, system, choose) }
+                { system_choice(services(state.lesson()), strings::LOCK_SERVICE, system, choose) }
                 { starters(page, &draft, &examples) }
                 // An open workbench has these too.
-                if state.variant > 0 && !state.workbench {
+                if state.variant() > 0 && !state.workbench.is_open() {
                     <div class="setup-part">{ faults(page) }<p class="acts">{ break_button(page) }</p></div>
                 }
                 { clients(&draft) }

@@ -15,7 +15,7 @@ use crate::view::translation::translatable;
 #[component]
 pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
     let field = use_node_ref();
-    let (typed, sender, id) = (field.clone(), to.clone(), state.work.branch);
+    let (typed, sender, id) = (field.clone(), to.clone(), state.work.branch());
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(field) =
@@ -48,7 +48,7 @@ pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
     translatable(html! {
         <details class="setup-part saving">
             <summary><h2>{ strings::frame::SAVE_THIS_RUN }</h2></summary>
-            if state.variant > 0 {
+            if state.variant() > 0 {
                 <form {onsubmit}>
                     <input
                         type="text"

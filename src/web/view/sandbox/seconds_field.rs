@@ -2,7 +2,7 @@
 
 use lockscope_core::sim::Micros;
 use lockscope_lesson::sandbox::LONGEST_STEP;
-use lockscope_state::number_field::{in_seconds, seconds};
+use lockscope_state::current_run::number_field::{in_seconds, seconds};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use lockscope_editor::{LineMark, Mistake, Word, rewritten};
 use lockscope_lesson::sandbox::{Mistakes, data_words, program_words, service_for};
+use lockscope_state::problem::variables::{ClientVariables, client_variables};
 use lockscope_state::strings;
-use lockscope_state::variables::{ClientVariables, client_variables};
 use yew::prelude::*;
 
 use super::draft::Draft;
@@ -26,8 +26,8 @@ pub fn use_texts(draft: &Draft) -> Texts {
     let state = &draft.page.state;
     Texts {
         clients: client_variables(state),
-        words: use_memo(draft.setup.system.clone(), |system| program_words(&state.lesson, system)),
-        mistakes: use_memo(draft.setup.clone(), |setup| setup.mistakes(&state.lesson)),
+        words: use_memo(draft.setup.system.clone(), |system| program_words(state.lesson(), system)),
+        mistakes: use_memo(draft.setup.clone(), |setup| setup.mistakes(state.lesson())),
         marks: use_memo(state.clone(), |state| state.line_marks()),
     }
 }
@@ -37,7 +37,7 @@ impl Texts {
     pub fn program(&self, draft: &Draft, client: usize) -> Html {
         let label = strings::program_title(&draft.setup, client);
         let marks = self.marks.get(client).filter(|_| !draft.is_ahead());
-        let (setup, sandbox) = (draft.setup.clone(), draft.page.state.lesson.clone());
+        let (setup, sandbox) = (draft.setup.clone(), draft.page.state.lesson().clone());
         let compiles = Callback::from(move |text: String| {
             let mut setup = (*setup).clone();
             setup.clients[client].program = Some(text);
@@ -84,7 +84,7 @@ impl Texts {
 
 /// Offers the service that has a command which this one refuses, also if a rewrite would send it.
 fn other_service(draft: &Draft, client: usize, mistakes: &[Mistake]) -> Html {
-    let (sandbox, setup) = (&draft.page.state.lesson, &draft.setup);
+    let (sandbox, setup) = (draft.page.state.lesson(), &draft.setup);
     let program =
         if mistakes.is_empty() { String::new() } else { rewritten(setup.program(client), &[]) };
     let Some(service) = program.lines().find_map(|line| service_for(sandbox, &setup.system, line))

@@ -3,7 +3,7 @@
 //! `static/stage.js` presents the element with `data-stage`, and `static/picture.js` draws the file.
 
 use lockscope_diagram::Element;
-use lockscope_state::address::is_local;
+use lockscope_state::links::address::is_local;
 use lockscope_state::strings::{self, share};
 use yew::prelude::*;
 

@@ -30,14 +30,14 @@ pub fn MovingCluster(props: &MovingProps) -> Html {
         Act::Choose(node) => on_side.set(side.map(|side| side.toggled(node))),
         _ => to.dispatch(Action::Hand(act, animation.now())),
     });
-    let moment = Moment { event: state.head.event, at };
+    let moment = Moment { event: state.head().event, at };
     let second = state.second_run();
     let other = use_memo(second.as_ref().map(|second| Shared(second.run.clone())), |run| {
         run.as_ref().map(|run| Shared(Rc::new(Cluster::of(run.0.clone()))))
     });
     let title = |side: usize| {
         let second = second.as_ref()?;
-        let variant = &state.lesson.variants[second.variants[side]];
+        let variant = &state.lesson().variants[second.variants[side]];
         let at = [moment, second.moment(moment)][side].at;
         let time = narrate::moment(Micros(at.0 / 10_000 * 10_000));
         Some(
@@ -49,7 +49,7 @@ pub fn MovingCluster(props: &MovingProps) -> Html {
         <>
             { title(0).unwrap_or_default() }
             <ClusterView
-                cluster={Shared(state.show.cluster())}
+                cluster={Shared(state.show().cluster())}
                 {moment}
                 options={options.clone()}
                 {on_act}

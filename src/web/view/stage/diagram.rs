@@ -10,8 +10,11 @@ use lockscope_core::run::EditNumber;
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Area, Picture, defs};
 use lockscope_narrate as narrate;
-use lockscope_state::action::{PageAction, SelectAction};
-use lockscope_state::model::{DialogKind, Drag, Explanation, Field, Number, View};
+use lockscope_state::action::{PageAction, SelectAction, StageAction};
+use lockscope_state::current_run::{Drag, Field, Number};
+use lockscope_state::page::DialogKind;
+use lockscope_state::stage::View;
+use lockscope_state::workbench::Explanation;
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, Node};
@@ -58,7 +61,8 @@ pub struct DiagramProps {
 #[component]
 pub fn Diagram(props: &DiagramProps) -> Html {
     let (state, to) = (&props.state, &props.to);
-    let (picture, news, is_full) = (&state.show.picture, state.news(), state.shows_full_picture());
+    let (picture, news, is_full) =
+        (&state.show().picture, state.news(), state.shows_full_picture());
     let ruler = use_measured_stage(&props.nodes, to);
     let (is_unfolding, touched) = (use_memo((), |()| Cell::new(false)), use_state_eq(|| None));
     let Scrolling { stretch, hints: [above, below], onscroll, onfocusout } =
@@ -67,12 +71,12 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     let open = use_state_eq(|| None::<Number>);
     let on_lane = use_callback(to.clone(), open_fault_menu);
     // Use the time of the last header change, so that the props stay equal between changes.
-    let at = state.head.event.map(|_| picture.last_header_change(state.head.at));
+    let at = state.head().event.map(|_| picture.last_header_change(state.head().at));
     let fields = duration_fields(state, to, &touched);
     // The box would come before its fields in the tab order.
     let tabindex = if fields.is_empty() { "0" } else { "-1" };
     let style = format!("--scale:{};--width:{}", props.nodes.viewport.scale.get(), picture.width);
-    let is_in_front = state.selection.view == View::Diagram;
+    let is_in_front = state.stage.front() == View::Diagram;
     let opens_form = is_in_front && state.shows_tools();
     let (sent, clock) = (to.clone(), props.animation.clone());
     let on_act = Callback::from(move |act| sent.dispatch(Action::Hand(act, clock.now())));
@@ -95,7 +99,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                         picture={Shared(picture.clone())}
                         {at}
                         pending={state.pending_events()}
-                        selected={opens_form.then_some(state.program)}
+                        selected={opens_form.then_some(state.workbench.program())}
                         {on_lane}
                         beside={props.beside}
                     />
@@ -123,32 +127,33 @@ pub fn Diagram(props: &DiagramProps) -> Html {
 /// The picture under the header.
 fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html {
     let (state, is_full) = (&props.state, props.state.shows_full_picture());
-    let (run, picture) = (Shared(state.show.run.clone()), Shared(state.show.picture.clone()));
+    let (run, picture) = (Shared(state.show().run.clone()), Shared(state.show().picture.clone()));
     let (width, top) = (picture.width, picture.header_height);
-    let held = state.editing.drag.as_ref().map_or(0, Drag::height);
+    let held = state.current.editing().drag.as_ref().map_or(0, Drag::height);
     let height = state.picture_bottom(news).max(held) - top;
     let pointed = || Vec::from_iter(props.beside.and_then(|pointed| pointed.event));
-    let lighting = tools(state).filter(|_| state.selection.chosen.is_some() || is_full);
+    let lighting = tools(state).filter(|_| state.workbench.selection().chosen.is_some() || is_full);
     let lit = Rc::new(lighting.map_or_else(pointed, |chunk| (chunk.lit)(state)));
-    let at = state.head.event.map(|_| state.head.at);
+    let at = state.head().event.map(|_| state.head().at);
     // The clip uncovers these marks between two renders, so they must be there by the next event.
-    let next = Some(state.show.time(state.head.event.map_or(0, |event| event + 1)));
-    let dims = state.shows_tools() && matches!(state.selection.asked, Some(Explanation::Event(_)));
+    let next = Some(state.show().time(state.head().event.map_or(0, |event| event + 1)));
+    let dims = state.shows_tools()
+        && matches!(state.workbench.selection().asked, Some(Explanation::Event(_)));
     let scale = props.nodes.viewport.scale.get();
     let onclick = tools(state).map(|chunk| (chunk.on_diagram)(state, &props.to, scale));
     let name = if is_full {
-        strings::diagram_name(state.show.step(state.head), state.show.stops.len())
+        strings::diagram_name(state.show().step(state.head()), state.show().stops.len())
     } else {
         // The last event alone may say nothing of a harm just before it.
         let newest =
-            state.head.event.map(|e| state.event_told(e).unwrap_or_else(|| state.situation()));
+            state.head().event.map(|e| state.event_told(e).unwrap_or_else(|| state.situation()));
         let verdict = state.short_verdict().map_or_else(String::new, |words| format!(" {words}."));
         strings::story_picture_name(newest.as_deref()) + &verdict
     };
     html! {
         // The layers draw after the render. Until then, they must not show another system's rows.
         <svg
-            key={state.show.run.compiled.scenario.system.as_str()}
+            key={state.show().run.compiled.scenario.system.as_str()}
             class={classes!("picture", dims.then_some("dims"))}
             role="img"
             aria-label={name}
@@ -195,11 +200,11 @@ fn news_area(area: Area) -> Html {
 
 /// A button over each fold in sight, which opens it.
 fn fold_buttons(props: &DiagramProps, stretch: (i32, i32), is_unfolding: &Rc<Cell<bool>>) -> Html {
-    let (state, picture) = (&props.state, &props.state.show.picture);
+    let (state, picture) = (&props.state, &props.state.show().picture);
     let (pending, folds) = (state.pending_events(), state.story_rows().folds.iter());
     let folds = folds.filter(|fold| (stretch.0..stretch.1).contains(&fold.area.top));
     let buttons = folds.filter_map(|fold| {
-        let name = narrate::isolated(&fold.name(state.head.at, &pending)?);
+        let name = narrate::isolated(&fold.name(state.head().at, &pending)?);
         let (to, event, is_unfolding) = (props.to.clone(), fold.event().0, is_unfolding.clone());
         let scroll = props.nodes.scroll.clone();
         let onclick = move |_| {
@@ -231,10 +236,10 @@ fn duration_fields(
     touched: &UseStateHandle<Option<usize>>,
 ) -> Vec<Html> {
     let slots = state.duration_fields().into_iter().filter(|slot| {
-        let near = state.show.picture.marks_between(slot.area.top, slot.area.bottom);
+        let near = state.show().picture.marks_between(slot.area.top, slot.area.bottom);
         let mut own =
             near.filter(|mark| mark.event == slot.event && mark.bounds.left == slot.area.left);
-        **touched == Some(slot.edit) || own.all(|mark| mark.from <= state.head.at)
+        **touched == Some(slot.edit) || own.all(|mark| mark.from <= state.head().at)
     });
     let fields = slots.map(|slot| {
         let touched = touched.setter();
@@ -246,7 +251,7 @@ fn duration_fields(
                 class="duration"
                 onfocusin={touch.reform(|_| ())}
                 onpointerdown={touch.reform(|_| ())}
-                style={placed(slot.area, state.show.picture.header_height)}
+                style={placed(slot.area, state.show().picture.header_height)}
             >
                 { number_field(state, to, field, format!("duration-{}", slot.edit)) }
             </div>
@@ -273,7 +278,7 @@ fn use_measured_stage(nodes: &Nodes, to: &Dispatcher) -> NodeRef {
             viewport.scale.set(rule.client_width().max(1));
             viewport.measure(&scroll);
             let [width, height] = size.map(|length| viewport.to_picture(length));
-            to.dispatch(Action::Page(PageAction::Resize { width, height }));
+            to.dispatch(Action::Stage(StageAction::Resize { width, height }));
         }
     });
     use_box(&nodes.scroll, measure.clone());
@@ -299,8 +304,8 @@ fn use_news_in_sight(
     news: Option<Area>,
     stays: bool,
 ) -> Scrolling {
-    let (picture, height) = (Shared(state.show.picture.clone()), state.stage.height);
-    let (jumps, playing) = (state.playback.jumps, state.playback.playing);
+    let (picture, height) = (Shared(state.show().picture.clone()), state.stage.size().height);
+    let (jumps, playing) = (state.playback().jumps, state.playback().playing);
     let inputs = Some((picture, news, height, jumps, playing));
     let followed = use_mut_ref(|| None);
     let wanted = (*followed.borrow() != inputs && !stays)

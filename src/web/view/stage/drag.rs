@@ -3,8 +3,8 @@
 use lockscope_core::run::EditNumber;
 use lockscope_diagram::{Area, Mark, Shape};
 use lockscope_state::action::DragAction;
-use lockscope_state::drag::DragHandle;
-use lockscope_state::model::{Field, Number};
+use lockscope_state::current_run::drag::DragHandle;
+use lockscope_state::current_run::{Field, Number};
 use lockscope_state::{Action, State, strings};
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -75,11 +75,12 @@ fn playhead_handle(animation: &Shared<Animation>) -> Html {
 
 /// The field that opens beside a handle.
 fn handle_field(state: &State, to: &Dispatcher, handle: &DragHandle, open: &OpenNumber) -> Html {
-    let header = state.show.picture.header_height;
+    let header = state.show().picture.header_height;
     let style = placed_at(handle.point.x + 18, handle.point.y - header + 8);
     let (shut, own) = (open.setter(), handle_id(handle.number));
     // Invalid input keeps the field open, with its error message.
-    let typed = state.editing.typed.as_ref().filter(|t| t.0 == Field::Edit(handle.number));
+    let typed =
+        state.current.editing().typed.as_ref().filter(|t| t.0 == Field::Edit(handle.number));
     let good = typed.is_none_or(|t| state.read_field(&t.0, &t.1).is_ok());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let key = event.key();
@@ -171,8 +172,8 @@ fn drag_handle(
     open: &OpenNumber,
 ) -> Html {
     let DragHandle { number, point, length, .. } = *handle;
-    let header = state.show.picture.header_height;
-    let held = state.editing.drag.as_ref().is_some_and(|h| h.number == number);
+    let header = state.show().picture.header_height;
+    let held = state.current.editing().drag.as_ref().is_some_and(|h| h.number == number);
     let ends = number.span == EditNumber::Length;
     let (down, over, up) = (animation.clone(), animation.clone(), animation.clone());
     let onpointerdown = Callback::from(move |event: PointerEvent| {
@@ -196,7 +197,7 @@ fn drag_handle(
     };
     let onclick = opens_field(number, animation, open);
     let onkeydown = on_key(number, to, animation);
-    let value = state.show.number(number).unwrap_or_default();
+    let value = state.show().number(number).unwrap_or_default();
     let class = classes!("grip", ends.then_some("grip-end"), held.then_some("held"));
     let style = placed_at(point.x, point.y - header);
     let says = if ends { strings::paused_for(length) } else { strings::starts_at(value) };
@@ -228,12 +229,12 @@ fn drag_handle(
 
 /// Renders the drag hint in the first free spot near a handle.
 fn hint(state: &State, handle: &DragHandle) -> Html {
-    let picture = &state.show.picture;
+    let picture = &state.show().picture;
     let places = [-24, -32, -42, 8, 20, 32].map(|off| {
         let (left, top) = (handle.point.x + 14, handle.point.y + off);
         Area { left, top, right: left + HINT.0, bottom: top + HINT.1 }
     });
-    let past = || picture.marks.iter().filter(|m| m.from <= state.head.at);
+    let past = || picture.marks.iter().filter(|m| m.from <= state.head().at);
     let meets = |mark: &Mark, area: &Area| match &mark.shape {
         Shape::Message { .. } => (area.top..area.bottom).any(|y| {
             let at = mark.shape.on_track(y);

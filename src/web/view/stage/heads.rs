@@ -126,11 +126,11 @@ pub fn client_buttons(
     is_beside: bool,
     on_act: &Callback<Act>,
 ) -> Html {
-    let (cluster, lanes) = (state.show.cluster(), state.show.picture.lanes.iter());
+    let (cluster, lanes) = (state.show().cluster(), state.show().picture.lanes.iter());
     let buttons =
         lanes.filter(|lane| lane.kind == NodeKind::Client && !lane.grouped).filter_map(|lane| {
             let (act, verb) = cluster
-                .main_press(state.head.moment(), lane.node)
+                .main_press(state.head().moment(), lane.node)
                 .filter(|_| !state.is_too_late())?;
             let path = match act {
                 Act::Pause(_) => PAUSE_ICON,
@@ -138,7 +138,7 @@ pub fn client_buttons(
                 _ => RESTART,
             };
             let name =
-                isolated(&format!("{verb} {}", state.show.run.names().node(lane.node).label));
+                isolated(&format!("{verb} {}", state.show().run.names().node(lane.node).label));
             let stands_out =
                 !is_beside && (!matches!(act, Act::Pause(_)) || invited == Some(lane.node));
             // About half the width of the name, beside which the symbol stands.

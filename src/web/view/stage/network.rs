@@ -31,7 +31,7 @@ pub fn network_buttons(
         }
     };
     let Some(chosen) = **side else {
-        let scene = state.show.cluster().scene(state.head.moment());
+        let scene = state.show().cluster().scene(state.head().moment());
         let has_log = scene.servers.iter().any(|server| !server.partitions.is_empty());
         let name = if has_log { CUT_NETWORK } else { strings::PARTITION };
         return html! {
@@ -43,7 +43,7 @@ pub fn network_buttons(
             </div>
         };
     };
-    let cut = chosen.split(&state.show.run).map(|_| Act::Partition(chosen));
+    let cut = chosen.split(&state.show().run).map(|_| Act::Partition(chosen));
     html! {
         <div class="network is-choosing">
             <b role="status">{ strings::CHOOSE_SIDE }</b>

@@ -13,7 +13,7 @@ use crate::browser::svg_nodes::{drawn, node, nodes};
 
 /// The button that enters or leaves a node's perspective.
 pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html {
-    if state.selection.perspective.is_some() {
+    if state.workbench.selection().perspective.is_some() {
         return html! {
             <button
                 type="button"
@@ -24,7 +24,7 @@ pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html 
             </button>
         };
     }
-    let label = &state.show.run.names().node(node).label;
+    let label = &state.show().run.names().node(node).label;
     html! {
         <button
             type="button"
@@ -38,8 +38,8 @@ pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html 
 
 /// The card that replaces the story in a node's perspective.
 pub fn perspective_card(state: &State, to: &Dispatcher) -> Html {
-    let Some(perspective) = &state.selection.perspective else { return html! {} };
-    let label = &state.show.run.names().node(perspective.node).label;
+    let Some(perspective) = &state.workbench.selection().perspective else { return html! {} };
+    let label = &state.show().run.names().node(perspective.node).label;
     html! {
         <section class="story" aria-labelledby="eyes-title">
             <h1 id="eyes-title">{ strings::perspective_title(label) }</h1>
@@ -57,8 +57,9 @@ pub fn perspective_view(
     width: i32,
     viewport: Option<(i32, i32)>,
 ) -> Html {
-    let run = &state.show.run;
-    let Some((perspective, seen)) = state.selection.perspective.as_ref().zip(state.seen_so_far())
+    let run = &state.show().run;
+    let Some((perspective, seen)) =
+        state.workbench.selection().perspective.as_ref().zip(state.seen_so_far())
     else {
         return html! {};
     };

@@ -27,7 +27,7 @@ pub fn PerspectiveStage(props: &StateProps) -> Html {
     let count = state.seen_so_far().map_or(0, <[_]>::len);
     let follows = scroll.clone();
     use_effect_with((count, width), move |_| to_the_end(&follows));
-    let step = state.show.step(state.head);
+    let step = state.show().step(state.head());
     html! {
         <div class="stage" data-step={step.to_string()}>
             <section

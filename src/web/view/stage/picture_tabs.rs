@@ -1,52 +1,53 @@
 //! The row above the pictures: the tabs that choose among them, and a hint at the sequence diagram.
 
-use lockscope_state::{Shown, strings};
+use lockscope_state::stage::View;
+use lockscope_state::strings;
 use yew::prelude::*;
 
 use crate::view::terms::with_terms_of;
 
 /// The id of a picture's tab.
-pub fn tab_id(choice: Shown) -> &'static str {
+pub fn tab_id(choice: View) -> &'static str {
     match choice {
-        Shown::Cluster => "show-cluster",
-        Shown::Diagram => "show-diagram",
-        Shown::Both => "show-both",
-        Shown::Timing => "show-timing",
-        Shown::Steps => "show-steps",
+        View::Cluster => "show-cluster",
+        View::Diagram => "show-diagram",
+        View::Both => "show-both",
+        View::Timing => "show-timing",
+        View::Steps => "show-steps",
     }
 }
 
-fn name(choice: Shown) -> &'static str {
+fn name(choice: View) -> &'static str {
     match choice {
-        Shown::Cluster => strings::CLUSTER,
-        Shown::Diagram => strings::SEQUENCE_DIAGRAM,
-        Shown::Both => strings::BOTH_PICTURES,
-        Shown::Timing => strings::timing::TAB,
-        Shown::Steps => strings::frame::STEPS,
+        View::Cluster => strings::CLUSTER,
+        View::Diagram => strings::SEQUENCE_DIAGRAM,
+        View::Both => strings::BOTH_PICTURES,
+        View::Timing => strings::timing::TAB,
+        View::Steps => strings::frame::STEPS,
     }
 }
 
 /// What the row offers.
 pub struct PictureTabs {
-    pub shown: Shown,
+    pub shown: View,
     /// `Both` or `Steps`, if the window offers one of them.
-    pub extra: Option<Shown>,
+    pub extra: Option<View>,
     pub has_timing: bool,
     /// Whether to say that a press on a row adds a fault.
     pub invites_faults: bool,
 }
 
 impl PictureTabs {
-    pub fn view(self, on_choice: &Callback<Shown>) -> Html {
+    pub fn view(self, on_choice: &Callback<View>) -> Html {
         let offered = |choice| self.extra.filter(|extra| *extra == choice);
         let choices = [
-            offered(Shown::Both),
-            Some(Shown::Cluster),
-            Some(Shown::Diagram),
-            self.has_timing.then_some(Shown::Timing),
-            offered(Shown::Steps),
+            offered(View::Both),
+            Some(View::Cluster),
+            Some(View::Diagram),
+            self.has_timing.then_some(View::Timing),
+            offered(View::Steps),
         ];
-        let has_diagram = matches!(self.shown, Shown::Both | Shown::Diagram);
+        let has_diagram = matches!(self.shown, View::Both | View::Diagram);
         html! {
             <div class="picture-row">
                 <div class="picture-tabs" role="group" aria-label={strings::PICTURE}>

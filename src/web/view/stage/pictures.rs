@@ -3,9 +3,10 @@
 use lockscope_cluster::{Controls, Options, Side};
 use lockscope_core::sim::{EventId, MsgId, ProcId};
 use lockscope_diagram::is_crowd;
-use lockscope_state::layout::Layout;
-use lockscope_state::model::View;
-use lockscope_state::{Shown, State};
+use lockscope_state::action::StageAction;
+use lockscope_state::page::layout::Layout;
+use lockscope_state::stage::View;
+use lockscope_state::{Action, State};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -16,7 +17,7 @@ use super::network::{PARTITION_ID, network_buttons};
 use super::picture_tabs::{PictureTabs, tab_id};
 use super::steps::steps;
 use crate::browser::animation::{Animation, Nodes};
-use crate::browser::dispatch::{Message, Shared, StateProps};
+use crate::browser::dispatch::{Shared, StateProps};
 use crate::browser::{self, use_width};
 use crate::view::timing_chunk::TimingPicture;
 use crate::view::translation::translatable;
@@ -39,11 +40,11 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     let (state, to) = (&page.state, &page.to);
     let (stage, ruler, pointed) = (use_node_ref(), use_node_ref(), use_state_eq(Pointed::default));
     let is_phone = browser::use_layout(Layout::Phone);
-    let extra =
-        use_room(&stage, &ruler, state).then_some(Shown::Both).or(is_phone.then_some(Shown::Steps));
+    let fits_both = use_room(&stage, &ruler, page) && state.can_show_both_pictures();
+    let extra = fits_both.then_some(View::Both).or(is_phone.then_some(View::Steps));
     let shown = state.shown_picture(extra);
     let on_choice = use_callback(to.clone(), |choice, to| {
-        to.0.emit(Message::Picture(choice));
+        to.dispatch(Action::Stage(StageAction::Tab(choice)));
         browser::keep_focus(tab_id(choice));
     });
     let is_first_story = props.options.controls == Controls::Few;
@@ -54,8 +55,8 @@ pub fn Pictures(props: &PicturesProps) -> Html {
         // While a lesson tells its story, the main button is the thing to press.
         invites_faults: !(is_first_story || state.has_story() && state.shows_slide()),
     };
-    let shows_both = shown == Shown::Both;
-    use_reported_room(page, shows_both);
+    let shows_both = shown == View::Both;
+
     let onpointerover = shows_both.then(|| {
         let (state, pointed) = (state.clone(), pointed.setter());
         Callback::from(move |event: PointerEvent| pointed.set(pointed_at(&event, &state)))
@@ -69,22 +70,22 @@ pub fn Pictures(props: &PicturesProps) -> Html {
         reduced_motion: browser::reduced_motion(),
         ..props.options.clone()
     };
-    let cluster_is_in_front = state.selection.view == View::Cluster;
-    let has_cluster = shows_both || cluster_is_in_front && shown != Shown::Timing;
+    let cluster_is_in_front = state.stage.front() == View::Cluster;
+    let has_cluster = shows_both || cluster_is_in_front && shown != View::Timing;
     let class = classes!(
         "stage",
         "has-pictures",
         has_cluster.then_some("cluster-stage"),
         shows_both.then_some("has-both"),
-        (shown == Shown::Steps).then_some("shows-steps"),
+        (shown == View::Steps).then_some("shows-steps"),
     );
     translatable(html! {
         <div
             {class}
             ref={stage}
-            data-run-hash={format!("{:016x}", state.show.hash())}
-            data-step={state.show.step(state.head).to_string()}
-            data-event={state.head.event.map(|e| e.to_string())}
+            data-run-hash={format!("{:016x}", state.show().hash())}
+            data-step={state.show().step(state.head()).to_string()}
+            data-event={state.head().event.map(|e| e.to_string())}
             {onpointerover}
             {onpointerleave}
             {onkeydown}
@@ -99,7 +100,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
                     <MovingCluster {page} {animation} options={options.clone()} on_side={side.setter()} />
                 </div>
             }
-            if shown == Shown::Timing {
+            if shown == View::Timing {
                 <TimingPicture {page} nodes={nodes.clone()} {animation} />
             } else if shows_both || !has_cluster {
                 <Diagram {state} {to} nodes={nodes.clone()} {animation} {beside} invited={options.invited} has_client_buttons={!is_first_story} />
@@ -111,32 +112,16 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     })
 }
 
-/// Reports to the state whether the sequence diagram is shown beside the cluster, so that a hidden
-/// diagram is not laid out.
-#[hook]
-fn use_reported_room(page: &StateProps, shows_both: bool) {
-    let StateProps { state, to } = page;
-    use_effect_with(
-        (shows_both, state.hides_diagram(), to.clone()),
-        |(shows_both, is_hidden, to)| {
-            // These are opposites when the state is up to date.
-            if shows_both == is_hidden {
-                to.0.emit(Message::DiagramHidden(!shows_both));
-            }
-        },
-    );
-}
-
 /// The side of a partition while the learner chooses it, and the handler with which Escape ends
 /// that. So does any change of the run, and time that starts.
 #[hook]
 fn use_side(state: &State) -> (UseStateHandle<Option<Side>>, Option<Callback<KeyboardEvent>>) {
     let side = use_state_eq(|| None);
     let (ended, escaped) = (side.setter(), side.setter());
-    let run = (Shared(state.show.run.clone()), state.selection.view, state.story.slide);
+    let run = (Shared(state.show().run.clone()), state.stage.front(), state.story.slide());
     use_effect_with(run, move |_| ended.set(None));
     let ended = side.setter();
-    use_effect_with(state.playback.playing, move |plays| {
+    use_effect_with(state.playback().playing, move |plays| {
         if *plays {
             ended.set(None);
         }
@@ -154,20 +139,27 @@ fn use_side(state: &State) -> (UseStateHandle<Option<Side>>, Option<Callback<Key
 fn offers_partition(state: &State, options: &Options) -> bool {
     options.controls != Controls::Few
         && !options.is_only_shown
-        && !is_crowd(&state.show.run)
+        && !is_crowd(&state.show().run)
         && state.second_run().is_none()
 }
 
-/// Whether both pictures of this run fit into the stage.
+/// Whether the stage has room for both pictures. The state hears of it, so that a hidden diagram is
+/// not laid out.
 #[hook]
-fn use_room(stage: &NodeRef, ruler: &NodeRef, state: &State) -> bool {
+fn use_room(stage: &NodeRef, ruler: &NodeRef, page: &StateProps) -> bool {
+    let StateProps { state, to } = page;
     let (width, scale) = (use_width(stage), use_width(ruler));
     let fits = match (width * 100).checked_div(scale).filter(|width| *width > 0) {
         Some(width) => width >= ROOM_FOR_BOTH,
         // Until the stage is measured, this guess spares a flicker.
-        None => browser::has_layout(Layout::Wide) && !state.workbench,
+        None => browser::has_layout(Layout::Wide) && !state.workbench.is_open(),
     };
-    fits && state.can_show_both_pictures()
+    use_effect_with((fits, state.stage.has_room_for_both(), to.clone()), |(fits, known, to)| {
+        if *known != Some(*fits) {
+            to.dispatch(Action::Stage(StageAction::RoomForBoth(*fits)));
+        }
+    });
+    fits
 }
 
 /// The node or message under the pointer, in either picture.
@@ -176,7 +168,7 @@ fn pointed_at(event: &PointerEvent, state: &State) -> Pointed {
         let element = event.target_dyn_into::<Element>()?.closest(selector).ok()??;
         element.get_attribute(attribute)?.rsplit(' ').next()?.parse::<u32>().ok()
     };
-    let record = &state.show.run.record;
+    let record = &state.show().run.record;
     let message = number("[data-stop^=message]", "data-stop")
         .filter(|id| (*id as usize) < record.messages.len());
     let mark =

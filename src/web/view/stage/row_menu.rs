@@ -3,7 +3,7 @@
 use lockscope_cluster::Act;
 use lockscope_narrate::isolated;
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::row_menu::{fault_groups, servers};
+use lockscope_state::stage::row_menu::{fault_groups, servers};
 use lockscope_state::{Action, State, strings};
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;
@@ -29,7 +29,7 @@ pub struct PressedRow {
 impl PressedRow {
     /// The row of a button, or else the one under the pointer.
     pub fn of(state: &State, event: &MouseEvent) -> Option<PressedRow> {
-        let (target, picture) = (event.target_unchecked_into::<Element>(), &state.show.picture);
+        let (target, picture) = (event.target_unchecked_into::<Element>(), &state.show().picture);
         let area = target.get_bounding_client_rect();
         let (index, y) = if let Some(index) = target.get_attribute("data-row") {
             (index.parse().ok()?, area.bottom() as i32)
@@ -61,7 +61,7 @@ pub fn RowMenu(RowMenuProps { page, row, on_close }: &RowMenuProps) -> Html {
         let _ = dialog.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal());
     });
     let Some(text) = state.story_rows().text_of(row.index) else { return html! {} };
-    let title = isolated(text.words(state.head.at, &state.pending_events()).unwrap_or_default());
+    let title = isolated(text.words(state.head().at, &state.pending_events()).unwrap_or_default());
     let choose = |action: Option<Action>| {
         let (dialog, to, on_close) = (dialog.clone(), page.to.clone(), on_close.clone());
         Callback::from(move |_: MouseEvent| {
@@ -73,12 +73,12 @@ pub fn RowMenu(RowMenuProps { page, row, on_close }: &RowMenuProps) -> Html {
         })
     };
     let with_fault =
-        |fault| choose(Some(Action::Hand(Act::AtRow { fault, plays: row.plays }, state.head.at)));
-    let moment = state.show.time(text.completed.0);
+        |fault| choose(Some(Action::Hand(Act::AtRow { fault, plays: row.plays }, state.head().at)));
+    let moment = state.show().time(text.completed.0);
     let go_there = choose(Some(Action::Playback(PlaybackAction::Seek(moment))));
-    let names = servers(&state.show.run, &text.exchanges).into_iter().enumerate();
+    let names = servers(&state.show().run, &text.exchanges).into_iter().enumerate();
     let options = Vec::from_iter(names.map(|(index, name)| (index.to_string(), name)));
-    let groups = fault_groups(&state.show.run, &text.exchanges, *server);
+    let groups = fault_groups(&state.show().run, &text.exchanges, *server);
     let first = groups.first().map(|group| group.choices[0].1);
     let chosen = server.setter();
     let on_choice = move |index: String| chosen.set(index.parse().unwrap_or(0));
@@ -101,7 +101,7 @@ pub fn RowMenu(RowMenuProps { page, row, on_close }: &RowMenuProps) -> Html {
                     <Choice label={strings::frame::AT_NODE} {options} value={server.to_string()} {on_choice} />
                 }
                 <footer>
-                    if moment != state.head.at {
+                    if moment != state.head().at {
                         <button type="button" class="quietly" autofocus={first.is_none()} onclick={go_there}>{ strings::GO_THERE }</button>
                     }
                     <button type="button" class="quietly" onclick={choose(None)}>{ strings::CLOSE }</button>

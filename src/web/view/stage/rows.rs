@@ -32,10 +32,10 @@ pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
     let (state, pressed) = (&page.state, use_state(|| None::<PressedRow>));
     // The list stays as it is while time runs, so that a screen reader keeps its place.
     let at_rest = use_mut_ref(|| state.clone());
-    let has_gone_back = state.head.at < at_rest.borrow().head.at;
-    if !state.playback.playing
+    let has_gone_back = state.head().at < at_rest.borrow().head().at;
+    if !state.playback().playing
         || has_gone_back
-        || !Rc::ptr_eq(&state.lesson, &at_rest.borrow().lesson)
+        || !Rc::ptr_eq(state.lesson(), at_rest.borrow().lesson())
     {
         at_rest.replace(state.clone());
     }
@@ -43,7 +43,7 @@ pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
     let onclick = move |event: MouseEvent| {
         let Some(row) = PressedRow::of(&shown.state, &event) else { return };
         open.set(Some(row));
-        if shown.state.playback.playing {
+        if shown.state.playback().playing {
             shown.to.dispatch(Action::Playback(PlaybackAction::Pause));
         }
     };
@@ -52,14 +52,14 @@ pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
         <>
             if !state.shows_tools() {
                 <div class="row-buttons" role="toolbar" aria-orientation="vertical" aria-label={strings::frame::ROW_BUTTONS} {onclick} onkeydown={move_focus}>
-                    if state.playback.playing {
+                    if state.playback().playing {
                         { past_rows(state) }
                     } else {
                         { buttons(state, *stretch) }
                     }
                 </div>
             }
-            if let Some(row) = (*pressed).clone().filter(|_| !state.playback.playing) {
+            if let Some(row) = (*pressed).clone().filter(|_| !state.playback().playing) {
                 <RowMenu {page} {row} on_close={move |()| close.set(None)} />
             }
             <RowList state={listed} />
@@ -69,8 +69,8 @@ pub fn Rows(RowsProps { page, stretch }: &RowsProps) -> Html {
 
 /// While time runs, one surface over all rows so far takes the presses. Buttons would slow each frame.
 fn past_rows(state: &State) -> Html {
-    let picture = &state.show.picture;
-    let (top, bottom) = (picture.header_height, picture.y_of(state.head.at));
+    let picture = &state.show().picture;
+    let (top, bottom) = (picture.header_height, picture.y_of(state.head().at));
     html! { <div style={placed(Area { left: 0, top, right: picture.width, bottom }, top)} /> }
 }
 
@@ -82,18 +82,18 @@ fn buttons(state: &State, (top, bottom): (i32, i32)) -> Html {
         let Some(area) = rows.area_of(text).filter(|area| (top..bottom).contains(&area.top)) else {
             continue;
         };
-        let Some(words) = text.words(state.head.at, &pending) else { continue };
+        let Some(words) = text.words(state.head().at, &pending) else { continue };
         let area = Area {
             top: area.top.min(area.bottom - LEAST_HEIGHT),
             left: area.left.max(0),
-            right: area.right.min(state.show.picture.width),
+            right: area.right.min(state.show().picture.width),
             ..area
         };
         buttons.push(html! {
             <button
                 type="button"
                 key={text.row}
-                style={placed(area, state.show.picture.header_height)}
+                style={placed(area, state.show().picture.header_height)}
                 tabindex={if buttons.is_empty() { "0" } else { "-1" }}
                 aria-label={isolated(words)}
                 aria-haspopup="dialog"
@@ -129,7 +129,7 @@ struct ListProps {
 fn RowList(ListProps { state }: &ListProps) -> Html {
     let pending = state.pending_events();
     let texts = state.story_rows().texts.iter();
-    let rows = Vec::from_iter(texts.filter_map(|text| text.words(state.head.at, &pending)));
+    let rows = Vec::from_iter(texts.filter_map(|text| text.words(state.head().at, &pending)));
     let skipped = rows.len().saturating_sub(MOST_LISTED);
     html! {
         if !rows.is_empty() {

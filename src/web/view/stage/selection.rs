@@ -3,9 +3,10 @@
 use lockscope_cluster::{Act, RowFault};
 use lockscope_core::sim::{EventId, MsgId};
 use lockscope_diagram::{Mark, Point, hit};
-use lockscope_narrate::{self as narrate, isolated};
+use lockscope_narrate as narrate;
+use lockscope_narrate::isolated;
 use lockscope_state::action::{PlaybackAction, SelectAction};
-use lockscope_state::model::Explanation;
+use lockscope_state::workbench::Explanation;
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -58,9 +59,9 @@ pub fn selects<'m>(
 pub fn on_diagram(state: &Shared<State>, to: &Dispatcher, scale: i32) -> Callback<MouseEvent> {
     let (state, to) = (state.clone(), to.clone());
     Callback::from(move |event: MouseEvent| {
-        let picture = &state.show.picture;
+        let picture = &state.show().picture;
         let Some(at) = place(&event, scale, picture.header_height) else { return };
-        let (now, past) = (state.head.at, picture.y_of(state.head.at));
+        let (now, past) = (state.head().at, picture.y_of(state.head().at));
         let shown = picture.marks.iter().filter(|m| m.from <= now && m.bounds.top <= past);
         selects(&to, shown, at, |event| Some(event.0));
     })
@@ -88,19 +89,18 @@ pub fn corner(to: &Dispatcher) -> Html {
 fn hold(state: &State, to: &Dispatcher, id: MsgId) -> Callback<MouseEvent> {
     act_and_keep_focus(
         to,
-        Action::Hand(Act::AtRow { fault: RowFault::Delay(id), plays: true }, state.head.at),
+        Action::Hand(Act::AtRow { fault: RowFault::Delay(id), plays: true }, state.head().at),
     )
 }
 
 /// The selection bar below the diagram.
 pub fn chosen(state: &State, to: &Dispatcher) -> Html {
     let message = state.chosen_message();
-    let Some(event) = state.selection.chosen else { return html! {} };
+    let Some(event) = state.workbench.selection().chosen else { return html! {} };
     let words = state.event_told(event).unwrap_or_default();
-    let at = state.show.time(event);
-    let in_perspective = state.selection.perspective.is_some();
-    let asked =
-        matches!(&state.selection.asked, Some(Explanation::Event(why)) if why.event.0 == event);
+    let at = state.show().time(event);
+    let in_perspective = state.workbench.selection().perspective.is_some();
+    let asked = matches!(&state.workbench.selection().asked, Some(Explanation::Event(why)) if why.event.0 == event);
     let go = on_click(to, Action::Playback(PlaybackAction::GoTo(Some(event))));
     html! {
         <section class="chosen" aria-label={strings::SELECTED_EVENT}>
@@ -112,7 +112,7 @@ pub fn chosen(state: &State, to: &Dispatcher) -> Html {
                 { isolated(&words) }
                 if !in_perspective {
                     { " " }
-                    { badges(&state.show.run, EventId(event)) }
+                    { badges(&state.show().run, EventId(event)) }
                 }
             </p>
             <div class="acts">
@@ -120,7 +120,7 @@ pub fn chosen(state: &State, to: &Dispatcher) -> Html {
                     <button type="button" class="plain" onclick={hold(state, to, id)}>
                         { strings::DELAY_MESSAGE }
                     </button>
-                    <button type="button" class="plain" onclick={act_and_keep_focus(to, Action::Hand(Act::Lose(id), state.head.at))}>
+                    <button type="button" class="plain" onclick={act_and_keep_focus(to, Action::Hand(Act::Lose(id), state.head().at))}>
                         { strings::LOSE_MESSAGE }
                     </button>
                 }
@@ -133,7 +133,7 @@ pub fn chosen(state: &State, to: &Dispatcher) -> Html {
                     >
                         { strings::ASK_WHY }
                     </button>
-                    if state.head.event != Some(event) {
+                    if state.head().event != Some(event) {
                         <button type="button" class="plain" onclick={go}>
                             { strings::GO_THERE }
                         </button>

@@ -14,13 +14,13 @@ use crate::view::translation::translatable;
 pub fn steps(state: &State, options: &Options) -> Html {
     if state.second_run().is_some()
         || state.shown_sweep().is_some()
-        || state.selection.perspective.is_some()
+        || state.workbench.selection().perspective.is_some()
     {
         return html! {};
     }
     html! {
-        if let Some(markup) = state.show.cluster().steps(state.head.moment(), options) {
-            <Steps {markup} system={state.show.run.compiled.scenario.system.clone()} />
+        if let Some(markup) = state.show().cluster().steps(state.head().moment(), options) {
+            <Steps {markup} system={state.show().run.compiled.scenario.system.clone()} />
         }
     }
 }

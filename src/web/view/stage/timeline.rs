@@ -5,9 +5,9 @@ use lockscope_core::sim::Micros;
 use lockscope_diagram::{TimelineSign, hue_class, timeline_pauses, timeline_signs};
 use lockscope_narrate as narrate;
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::number_field::in_seconds;
-use lockscope_state::playhead::StepSize;
-use lockscope_state::time_scale::{TimeScale, percent};
+use lockscope_state::current_run::number_field::in_seconds;
+use lockscope_state::stage::StepSize;
+use lockscope_state::stage::time_scale::{TimeScale, percent};
 use lockscope_state::{Action, strings};
 use web_sys::Element;
 use yew::prelude::*;
@@ -32,15 +32,16 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let (slider, preview) = (use_node_ref(), use_node_ref());
     let end = state.timeline_end();
     let scale = TimeScale { end, width: props.nodes.viewport.to_picture(use_width(&slider)) };
-    let marks = use_memo((Shared(state.show.run.clone()), end), |(run, end)| {
+    let marks = use_memo((Shared(state.show().run.clone()), end), |(run, end)| {
         (timeline_pauses(run), timeline_signs(run, *end))
     });
     // A mark that the learner has not seen yet would give the outcome away.
-    let (seen, furthest) = (state.playback.seen, state.stage.furthest_event.max(state.head.event));
+    let (seen, furthest) =
+        (state.playback().seen, state.stage.furthest_event().max(state.head().event));
     let signs = || marks.1.iter().filter(|sign| Some(sign.event.0) <= furthest);
     let drawn = use_memo((Shared(marks.clone()), signs().count(), scale), |_| {
         let free = signs().filter(|one| !signs().any(|other| covers(other, one, scale)));
-        html! { <>{ labels(scale) }{ for free.map(|one| sign(&state.show.run, one, end)) }</> }
+        html! { <>{ labels(scale) }{ for free.map(|one| sign(&state.show().run, one, end)) }</> }
     });
     // The animation clips the part of a pause that is still to come.
     let pauses = marks.0.iter().filter(|(from, _)| *from <= seen).map(|(from, to)| {
@@ -57,10 +58,10 @@ pub fn Timeline(props: &TimelineProps) -> Html {
         browser::capture_pointer(&event);
         event
     });
-    let (step, all) = (state.show.step(state.head), state.show.stops.len());
-    let moment = state.shown_moment(state.head.at);
+    let (step, all) = (state.show().step(state.head()), state.show().stops.len());
+    let moment = state.shown_moment(state.head().at);
     // A node knows only its own clock and its own events.
-    let is_global = state.selection.perspective.is_none();
+    let is_global = state.workbench.selection().perspective.is_none();
     html! {
         <div
             class="timeline-slider"
@@ -71,7 +72,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
             aria-label={strings::POSITION}
             aria-valuemin="0"
             aria-valuemax={in_seconds(end)}
-            aria-valuenow={in_seconds(state.head.at.min(end))}
+            aria-valuenow={in_seconds(state.head().at.min(end))}
             aria-valuetext={strings::position(&moment, step, all)}
             {onpointerdown}
             {onpointermove}

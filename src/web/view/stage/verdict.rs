@@ -1,7 +1,8 @@
 //! The line after a lesson's text: the verdict in a few words, or else who holds the lock.
 
-use lockscope_narrate::{self as narrate, Headline, Tone, isolated};
-use lockscope_state::action::PageAction;
+use lockscope_narrate as narrate;
+use lockscope_narrate::{Headline, Tone, isolated};
+use lockscope_state::action::WorkbenchAction;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -13,7 +14,7 @@ pub fn verdict(props: &StateProps) -> Html {
     let state = &props.state;
     html! {
         <div class="verdict" id="verdict">
-            if let Some(event) = state.head.event {
+            if let Some(event) = state.head().event {
                 { content(props, event) }
             }
         </div>
@@ -25,7 +26,7 @@ fn content(props: &StateProps, event: u32) -> Html {
     let sentence = |words: String| {
         html! { <p class="sentence" title={words.clone()}>{ isolated(&words) }</p> }
     };
-    if state.selection.perspective.is_some() {
+    if state.workbench.selection().perspective.is_some() {
         return sentence(state.perspective_summary());
     }
     let step = state.step_in_words();
@@ -36,8 +37,8 @@ fn content(props: &StateProps, event: u32) -> Html {
     // The cluster shows the present, so a near miss that is over waits for the end of the run.
     let is_over = |verdict: &Headline| {
         verdict.tone == Tone::Near
-            && (state.cluster().is_some() || state.playback.playing)
-            && event < state.show.finished
+            && (state.cluster().is_some() || state.playback().playing)
+            && event < state.show().finished
     };
     let verdict = state.verdict().filter(|verdict| !is_asking && !is_over(verdict));
     match (verdict, step) {
@@ -48,7 +49,7 @@ fn content(props: &StateProps, event: u32) -> Html {
         // On the way to a story's next part, the holders change faster than anybody reads.
         (None, None) if is_asking || state.is_travelling() => html! {},
         (None, None) => {
-            html! { <p class="holders">{ isolated(&state.show.cluster().status(state.head.moment())) }</p> }
+            html! { <p class="holders">{ isolated(&state.show().cluster().status(state.head().moment())) }</p> }
         }
     }
 }
@@ -56,8 +57,9 @@ fn content(props: &StateProps, event: u32) -> Html {
 fn result(props: &StateProps, headline: &Headline, event: u32, step: Option<String>) -> Html {
     let state = &props.state;
     let is_explained = !headline.rest.is_empty();
-    let onclick = (!is_explained).then(|| on_click(&props.to, Action::Page(PageAction::Explain)));
-    let (run, is_final) = (&state.show.run, event >= state.show.finished);
+    let onclick =
+        (!is_explained).then(|| on_click(&props.to, Action::Workbench(WorkbenchAction::Explain)));
+    let (run, is_final) = (&state.show().run, event >= state.show().finished);
     let (shown, words) = state.verdict_line().unwrap_or((headline.tone, String::new()));
     // The figures count the whole run, so they would tell what is still to come.
     let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));

@@ -13,8 +13,8 @@ const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
 
 /// The slide of a card.
 pub fn card(index: usize, props: &StateProps) -> Html {
-    let cards = &props.state.lesson.cards;
-    let (card, chosen) = (&cards[index], props.state.answers.trays[index]);
+    let cards = &props.state.lesson().cards;
+    let (card, chosen) = (&cards[index], props.state.story.answers().trays[index]);
     let trays = TRAYS.map(|tray| {
         let onclick = on_click(&props.to, Action::Answer(AnswerAction::Sort(tray)));
         html! {
@@ -53,8 +53,8 @@ pub fn card(index: usize, props: &StateProps) -> Html {
 /// Once all cards are sorted, shows the score and the misconceptions behind wrong choices.
 fn result(props: &StateProps) -> Html {
     let state = &props.state;
-    let all = state.lesson.cards.len();
-    if state.answers.trays.contains(&None) {
+    let all = state.lesson().cards.len();
+    if state.story.answers().trays.contains(&None) {
         return html! {};
     }
     let agreed = (0..all).filter(|card| state.agrees(*card)).count();

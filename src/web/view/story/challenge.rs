@@ -1,7 +1,7 @@
 //! A lesson's exercise, when the learner has opened it from the list of challenges.
 
 use lockscope_narrate::isolated;
-use lockscope_state::main_button::{MainButton, MainEffect};
+use lockscope_state::story::main_button::{MainButton, MainEffect};
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
@@ -23,8 +23,9 @@ impl Challenge {
     /// `None` unless the exercise on screen is a challenge, and was opened without its story.
     /// `src/site/boot_tags.rs` writes the lines that this reads.
     pub fn of(state: &State) -> Option<Challenge> {
-        let is_direct = state.story.slide == 0 && !state.presenter.present && !state.is_homework();
-        let wanted = state.tasks.level.filter(|_| is_direct && !browser::is_framed())?;
+        let is_direct =
+            state.story.slide() == 0 && !state.page.is_presenting() && !state.is_homework();
+        let wanted = state.story.level().filter(|_| is_direct && !browser::is_framed())?;
         page_fact(state, "data-challenges")?.lines().find_map(|line| {
             let [level, place, name, about, route, next] = Vec::from_iter(line.split('\t'))[..]
             else {
@@ -46,7 +47,7 @@ impl Challenge {
 
     /// The main button, once the run on screen has reached the goal.
     pub fn way_on(self, state: &State) -> Option<MainButton> {
-        (state.at_goal() && !state.playback.playing).then_some(self.next)
+        (state.at_goal() && !state.playback().playing).then_some(self.next)
     }
 
     /// Takes the place of the lesson's progress bar.

@@ -2,7 +2,7 @@
 
 use lockscope_narrate::isolated;
 use lockscope_state::action::{PlaybackAction, StoryAction, TaskAction};
-use lockscope_state::script::Content;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -20,26 +20,26 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
     if let Some(challenge) = Challenge::of(state) {
         return challenge.way_back();
     }
-    let script = &state.story.script;
+    let script = state.story.script();
     let slides = script.slides[..=script.end].iter().map(|slide| slide.content).enumerate();
     // A quiz counts only its questions.
-    let counts = |content: Content| !state.lesson.is_quiz() || content.question().is_some();
+    let counts = |content: Content| !state.lesson().is_quiz() || content.question().is_some();
     let listed: Vec<_> =
         slides.filter(|(_, content)| is_listed(*content) && counts(*content)).collect();
-    let reached = listed.partition_point(|(index, _)| *index <= state.story.slide);
+    let reached = listed.partition_point(|(index, _)| *index <= state.story.slide());
     let parts = listed.iter().enumerate().map(|(place, (_, content))| {
         let onclick = on_click(to, Action::Story(StoryAction::Open(*content)));
-        let is_current = place + 1 == reached && state.tasks.level.is_none();
+        let is_current = place + 1 == reached && state.story.level().is_none();
         entry(&state.slide_title(*content), is_current, onclick)
     });
-    let tasks = state.lesson.tasks.iter().map(|task| Some(task.level)).map(|level| {
+    let tasks = state.lesson().tasks.iter().map(|task| Some(task.level)).map(|level| {
         let onclick = on_click(to, Action::Task(TaskAction::Level(level)));
-        entry(strings::level(level), level == state.tasks.level, onclick)
+        entry(strings::level(level), level == state.story.level(), onclick)
     });
-    let place = match state.tasks.level {
-        None if state.story.slide <= script.end => strings::frame::place(reached, listed.len()),
+    let place = match state.story.level() {
+        None if state.story.slide() <= script.end => strings::frame::place(reached, listed.len()),
         None => {
-            state.lesson.remember.deeper_heading.as_deref().unwrap_or(strings::GO_DEEPER).into()
+            state.lesson().remember.deeper_heading.as_deref().unwrap_or(strings::GO_DEEPER).into()
         }
         level => strings::level(level).into(),
     };
@@ -50,10 +50,10 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
                 class="progress"
                 popovertarget="contents"
                 title={strings::ALL_PARTS}
-                aria-label={format!("{} {place}. {}", state.lesson.title, strings::ALL_PARTS)}
+                aria-label={format!("{} {place}. {}", state.lesson().title, strings::ALL_PARTS)}
                 onclick={on_click(to, Action::Playback(PlaybackAction::Pause))}
             >
-                <span class="lesson-title">{ isolated(&state.lesson.title) }</span>
+                <span class="lesson-title">{ isolated(&state.lesson().title) }</span>
                 { " " }
                 <b>{ &place }</b>
                 <span class="progress-bar">

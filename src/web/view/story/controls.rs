@@ -1,12 +1,14 @@
 //! A lesson's buttons: the main one with *Previous*, and the tools beside the transport.
 
 use lockscope_lesson::Level;
-use lockscope_state::action::{PageAction, PresentAction, StoryAction, TaskAction};
-use lockscope_state::address::Route;
-use lockscope_state::layout::Layout;
-use lockscope_state::main_button::{MainButton, MainEffect};
-use lockscope_state::model::DialogKind;
-use lockscope_state::script::Content;
+use lockscope_state::action::{
+    PageAction, PresentAction, StoryAction, TaskAction, WorkbenchAction,
+};
+use lockscope_state::links::address::Route;
+use lockscope_state::page::DialogKind;
+use lockscope_state::page::layout::Layout;
+use lockscope_state::story::main_button::{MainButton, MainEffect};
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -40,16 +42,16 @@ pub fn press_main(props: &StateProps) {
         MainEffect::Do(action) => {
             // In a narrow window the workbench covers the words that the press leads to.
             if matches!(action, Action::Story(_))
-                && props.state.workbench
+                && props.state.workbench.is_open()
                 && !browser::has_layout(Layout::Wide)
             {
-                props.to.dispatch(Action::Page(PageAction::Workbench(false)));
+                props.to.dispatch(Action::Workbench(WorkbenchAction::Open(false)));
             }
             props.to.dispatch(action);
         }
         MainEffect::Visit(fragment) => {
             if let Some(next) =
-                props.state.lesson.next.as_ref().filter(|_| props.state.presenter.present)
+                props.state.lesson().next.as_ref().filter(|_| props.state.page.is_presenting())
             {
                 browser::tab_memory::keep_way_back(&next.id, &Route::of(&props.state));
             }
@@ -93,7 +95,7 @@ pub fn story_controls(props: &StateProps) -> Html {
                 </button>
             }
             <>
-                if props.state.offers_exercise() && !props.state.workbench {
+                if props.state.offers_exercise() && !props.state.workbench.is_open() {
                     <button type="button" class="plain to-exercise" onclick={open_task(Level::Help, props)}>
                         { strings::frame::TRY_EXERCISE }
                     </button>
@@ -108,14 +110,15 @@ pub fn story_controls(props: &StateProps) -> Html {
 pub fn story_tools(props: &StateProps) -> Html {
     let StateProps { state, to } = props;
     let present = |action| on_click(to, Action::Present(action));
-    let workbench = on_click(to, Action::Page(PageAction::Workbench(!state.workbench)));
+    let workbench =
+        on_click(to, Action::Workbench(WorkbenchAction::Open(!state.workbench.is_open())));
     html! {
-        if state.presenter.present {
+        if state.page.is_presenting() {
             <button key="leave" type="button" class="quietly" data-fullscreen="leave" onclick={present(PresentAction::Leave)}>
                 { strings::LEAVE }
             </button>
         } else {
-            { toggle(strings::WORKBENCH_SWITCH, state.workbench, workbench) }
+            { toggle(strings::WORKBENCH_SWITCH, state.workbench.is_open(), workbench) }
             <button type="button" class="quietly" data-fullscreen="enter" onclick={present(PresentAction::Enter)}>
                 { strings::PRESENT }
             </button>
@@ -138,7 +141,7 @@ fn main_button(props: &StateProps) -> Html {
     let state = &props.state;
     let pressed = props.clone();
     let decides = state.slide().stops && !state.is_moving();
-    let slide = state.story.slide;
+    let slide = state.story.slide();
     let on_press = Callback::from(move |event: MouseEvent| match event.detail() {
         0 => press_main(&pressed),
         // The second click of a double click must not pass a stop that the first has reached.
@@ -150,9 +153,8 @@ fn main_button(props: &StateProps) -> Html {
         }
     });
     let button = on_this_site(state);
-    let is_unsorted =
-        matches!(state.slide().content, Content::Card(card) if state.answers.trays[card].is_none());
-    let is_way_out = (state.asked().is_some() || is_unsorted) && !state.presenter.present
+    let is_unsorted = matches!(state.slide().content, Content::Card(card) if state.story.answers().trays[card].is_none());
+    let is_way_out = (state.asked().is_some() || is_unsorted) && !state.page.is_presenting()
         || state.has_goal() && !state.deed_is_done()
         || button.effect == MainEffect::Do(Action::Task(TaskAction::Solve));
     let label = (!state.is_moving()).then_some(button.label);

@@ -17,12 +17,12 @@ use crate::view::dialogs::frame::Dialog;
 
 /// The slide of a point.
 pub fn point(index: usize, props: &StateProps) -> Html {
-    let point = &props.state.lesson.debate[index];
+    let point = &props.state.lesson().debate[index];
     let onclick = on_click(&props.to, Action::Debate(DebateAction::AllClaims(true)));
     html! {
         <>
             <h1>{ isolated(&strings::point_of(&point.id, &point.title)) }</h1>
-            { open_point(props, index, point, props.state.debate.run) }
+            { open_point(props, index, point, props.state.story.debate().run) }
             <p>
                 <button type="button" class="link" aria-haspopup="dialog" {onclick}>
                     { strings::ALL_CLAIMS }
@@ -37,16 +37,17 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
     let state = &props.state;
     let runs = point.runs.iter().enumerate().map(|(i, run)| {
         let name = &run.variant.text;
-        let variant = state.lesson.variant_index(name);
+        let variant = state.lesson().variant_index(name);
         let title =
-            variant.and_then(|v| state.lesson.variants.get(v)).map_or("", |v| v.title.as_str());
-        let now = i == shown && variant.is_some_and(|v| own_edits(&state.lesson, v) == state.edits);
+            variant.and_then(|v| state.lesson().variants.get(v)).map_or("", |v| v.title.as_str());
+        let now =
+            i == shown && variant.is_some_and(|v| own_edits(state.lesson(), v) == state.edits());
         let to = props.to.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             to.dispatch(Action::Debate(DebateAction::Point(index, i)))
         });
         // The metrics come from the current run, not from the lesson file.
-        let given = || documents::figures(&RunOutcome::of(&state.show.run.judgement.verdict));
+        let given = || documents::figures(&RunOutcome::of(&state.show().run.judgement.verdict));
         let changed = if now { "" } else { strings::WITH_CHANGES };
         let figures = (i == shown).then(|| format!("{changed}{}", given()));
         html! {
@@ -62,7 +63,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
         }
     });
     let answers: Vec<(usize, &DebatePoint)> =
-        point.answers.iter().filter_map(|id| state.lesson.point(id)).collect();
+        point.answers.iter().filter_map(|id| state.lesson().point(id)).collect();
     html! {
         <>
             <p>
@@ -82,7 +83,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
                 </p>
             }
             { linked(props, strings::ANSWERS, &answers) }
-            { linked(props, strings::ANSWERED_BY, &state.lesson.replies(&point.id)) }
+            { linked(props, strings::ANSWERED_BY, &state.lesson().replies(&point.id)) }
         </>
     }
 }
@@ -105,8 +106,8 @@ fn linked(props: &StateProps, words: &'static str, points: &[(usize, &DebatePoin
 
 /// The table that ends the debate's story. Each row leads to its first claim and that claim's run.
 pub fn claims_stage(StateProps { state, to }: &StateProps) -> Html {
-    let table = claims_table(&state.lesson, &|row| {
-        let point = state.lesson.point(&row.claims[0].id).map_or(0, |(index, _)| index);
+    let table = claims_table(state.lesson(), &|row| {
+        let point = state.lesson().point(&row.claims[0].id).map_or(0, |(index, _)| index);
         let button = text_tag("button", "link", strings::SHOW_THE_RUN);
         let run = row.runs.first().map_or("", |run| &run.variant.text);
         button.with("type", "button").with("data-run", run).with("data-point", point)
@@ -128,11 +129,11 @@ pub fn claims_stage(StateProps { state, to }: &StateProps) -> Html {
 /// The dialog with the table of claims, while open. Data attributes on its buttons name the run to
 /// open.
 pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
-    if !state.debate.table {
+    if !state.story.debate().table {
         return None;
     }
-    let table = documents::debate(&state.lesson, RunLinks::Page)?;
-    let lesson = state.lesson.clone();
+    let table = documents::debate(state.lesson(), RunLinks::Page)?;
+    let lesson = state.lesson().clone();
     let sender = to.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         let Some(run) = browser::marked(&event, "data-run") else { return };

@@ -8,7 +8,7 @@ use crate::view::open_file::problem_list;
 
 /// Names an outdated edition or the user's file. Only the workbench names the newest edition.
 pub fn edition_note(state: &State) -> Html {
-    if let Some(file) = &state.own_file {
+    if let Some(file) = &state.current.own_file() {
         let words = strings::from_file(&file.name, file.problems.len());
         if file.problems.is_empty() {
             return html! { <p class="edition">{ words }</p> };
@@ -20,7 +20,7 @@ pub fn edition_note(state: &State) -> Html {
             </details>
         };
     }
-    let lesson = &state.lesson;
+    let lesson = state.lesson();
     html! {
         if lesson.newest_edition.is_some() {
             <p class="edition">{ strings::IS_OLDER_VERSION }{ " " }{ newest_link(&lesson.id) }</p>

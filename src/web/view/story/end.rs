@@ -4,8 +4,8 @@ use lockscope_documents::prose::citation;
 use lockscope_lesson::{Block, Evidence, Inline, Level, Recall};
 use lockscope_narrate::isolated;
 use lockscope_state::action::StoryAction;
-use lockscope_state::main_button::{MainButton, MainEffect};
-use lockscope_state::script::Content;
+use lockscope_state::story::main_button::{MainButton, MainEffect};
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ const INTRODUCED: usize = 3;
 
 /// The slide. It takes the stage's room, because the run is over.
 pub fn story_end(props: &StateProps) -> Html {
-    let (state, lesson) = (&props.state, &props.state.lesson);
+    let (state, lesson) = (&props.state, props.state.lesson());
     let summary = &lesson.remember;
     let say = html! { <p>{ isolated(&lesson.say) }</p> };
     let has_lines = !summary.lines.is_empty();
@@ -47,7 +47,7 @@ pub fn story_end(props: &StateProps) -> Html {
                 { evidence(&summary.lines, state) }
             </section>
             <section class="self-test">
-                if page_fact(state, "data-in-course").is_some() && !state.presenter.present {
+                if page_fact(state, "data-in-course").is_some() && !state.page.is_presenting() {
                     <img src={site::file_url(&format!("cards/{}.svg", lesson.id))} alt="" width="320" height="120" />
                 }
                 if let Some(ask) = &lesson.ask {
@@ -58,7 +58,7 @@ pub fn story_end(props: &StateProps) -> Html {
                         { say }
                     </details>
                 }
-                if !state.presenter.present {
+                if !state.page.is_presenting() {
                     { practice(props) }
                 }
             </section>
@@ -70,8 +70,9 @@ pub fn story_end(props: &StateProps) -> Html {
 /// The quiz, the problem and the exercises that the foot of the panel does not offer.
 fn practice(props: &StateProps) -> Html {
     let state = &props.state;
-    let is_offered = |level| level == Level::Help && state.offers_exercise() && !state.workbench;
-    let tasks = state.lesson.tasks.iter().zip(&state.tasks.solved);
+    let is_offered =
+        |level| level == Level::Help && state.offers_exercise() && !state.workbench.is_open();
+    let tasks = state.lesson().tasks.iter().zip(&state.story.tasks().solved);
     html! {
         <div class="acts practice">
             for (task, is_solved) in tasks.filter(|(task, _)| !is_offered(task.level)) {
@@ -93,9 +94,9 @@ fn practice(props: &StateProps) -> Html {
 
 /// The first deeper parts with a sentence each, and everything else in a fold.
 fn go_deeper(heading: Option<&str>, props: &StateProps) -> Html {
-    let (state, lesson) = (&props.state, &props.state.lesson);
-    let script = &state.story.script;
-    let in_class = state.presenter.present;
+    let (state, lesson) = (&props.state, props.state.lesson());
+    let script = state.story.script();
+    let in_class = state.page.is_presenting();
     let open = |content| on_click(&props.to, Action::Story(StoryAction::Open(content)));
     let deeper = script.slides[script.end + 1..].iter().map(|slide| slide.content);
     let mut parts = deeper.filter_map(|content| {
@@ -138,7 +139,7 @@ fn go_deeper(heading: Option<&str>, props: &StateProps) -> Html {
 /// How a part begins. A lesson has no other description of it.
 fn first_sentence(state: &State, content: Content) -> String {
     let Content::Part(beat) = content else { return String::new() };
-    let Some(Block::Paragraph(line)) = state.lesson.beats[beat].blocks.first() else {
+    let Some(Block::Paragraph(line)) = state.lesson().beats[beat].blocks.first() else {
         return String::new();
     };
     let text = String::from_iter(line.iter().map(Inline::plain_text)).replace('\n', " ");

@@ -29,11 +29,11 @@ impl Figure {
 
     /// Introduces the run, until the reader changes it.
     pub fn introduction(&self, state: &State) -> Option<Html> {
-        state.editing.past.is_empty().then(|| {
+        state.current.undo().past().is_empty().then(|| {
             html! {
                 <>
-                    <h1>{ isolated(&state.lesson.title) }</h1>
-                    <p class="prose">{ isolated(&state.lesson.hook) }{ " " }<strong class="to-try">{ &self.to_try }</strong></p>
+                    <h1>{ isolated(&state.lesson().title) }</h1>
+                    <p class="prose">{ isolated(&state.lesson().hook) }{ " " }<strong class="to-try">{ &self.to_try }</strong></p>
                 </>
             }
         })

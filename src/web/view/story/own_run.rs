@@ -4,9 +4,10 @@ use lockscope_cluster::Remark;
 use lockscope_core::run::{Edit, Run};
 use lockscope_core::sim::Micros;
 use lockscope_lesson::live;
-use lockscope_narrate::{self as narrate, isolated};
+use lockscope_narrate as narrate;
+use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, StoryAction};
-use lockscope_state::main_button::MainEffect;
+use lockscope_state::story::main_button::MainEffect;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -23,14 +24,14 @@ const LISTED: usize = 3;
 pub fn own_run(props: &StateProps) -> Html {
     let state = &props.state;
     let variant = state.exact_variant();
-    let is_from_race = state.lesson.race.is_some() && state.editing.past.is_empty();
+    let is_from_race = state.lesson().race.is_some() && state.current.undo().past().is_empty();
     let is_told = variant.is_none() && !is_from_race;
     let remarks = is_told.then(|| state.remarks());
     if let Some(remarks) = remarks.filter(|remarks| !remarks.is_empty()) {
         return told(props, &remarks);
     }
     // A learner who comes from the race needs to see which design this is.
-    let design = state.lesson.race.as_ref().and(state.lesson.variants.get(state.variant));
+    let design = state.lesson().race.as_ref().and(state.lesson().variants.get(state.variant()));
     let note = if design.is_some() { strings::RACE_SINGLE_RUN } else { strings::NOT_IN_THE_STORY };
     let outcome = state.short_verdict().map(|verdict| strings::titled(&verdict, note));
     let words = variant.and_then(|variant| variant.shows.clone()).or(outcome);
@@ -45,7 +46,7 @@ pub fn own_run(props: &StateProps) -> Html {
                 { changes(props) }
             }
             <p class="prose">{ isolated(words.as_deref().unwrap_or(note)) }</p>
-            if has_watched() && !state.workbench {
+            if has_watched() && !state.workbench.is_open() {
                 <p class="own-ways">{ break_button(props) }</p>
             }
         </>
@@ -55,9 +56,12 @@ pub fn own_run(props: &StateProps) -> Html {
 /// Tells the run as it plays: what has just happened, what follows from it, and what led to it.
 fn told(props: &StateProps, remarks: &[Remark]) -> Html {
     let StateProps { state, to } = props;
-    let cluster = state.show.cluster();
-    let now =
-        if state.stage.stepped { cluster.caption(state.head.moment()) } else { state.caption() };
+    let cluster = state.show().cluster();
+    let now = if state.stage.stepped() {
+        cluster.caption(state.head().moment())
+    } else {
+        state.caption()
+    };
     let in_hues = |words: &str| Html::from_iter(cluster.with_hues(words).iter().map(node));
     let earlier = match remarks.split_last() {
         Some((last, earlier)) if now.title == last.title || now.text.starts_with(&last.title) => {
@@ -66,7 +70,7 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
         _ => remarks,
     };
     let time = |remark: &Remark| {
-        let at = narrate::moment(Micros(state.show.time(remark.event).0 / 10_000 * 10_000));
+        let at = narrate::moment(Micros(state.show().time(remark.event).0 / 10_000 * 10_000));
         if remark.has_time { String::new() } else { format!("{at}: ") }
     };
     let link = |words: &'static str, action| {
@@ -79,7 +83,7 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
             <p class="own-title">{ strings::YOUR_OWN_RUN }</p>
             <h1 class={tone_class(now.tone)}>{ in_hues(now.title.trim_end_matches('.')) }</h1>
             <p class="prose">{ in_hues(&now.text) }</p>
-            if let Some(hint) = state.hint_for_hand().filter(|_| !state.playback.playing) {
+            if let Some(hint) = state.hint_for_hand().filter(|_| !state.playback().playing) {
                 <p class="prose own-hint">
                     { isolated(&hint) }{ " " }
                     if let Some(fix) = state.suggested_fix() {
@@ -103,7 +107,7 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
                 if state.can_go_back() && !leads_back {
                     { link(strings::RESUME_STORY, resume) }
                 }
-                if state.at_end() || has_watched() && !state.workbench {
+                if state.at_end() || has_watched() && !state.workbench.is_open() {
                     { break_button(props) }
                 }
             </p>
@@ -112,17 +116,17 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
 }
 
 fn numbers(props: &StateProps) -> Html {
-    let names = props.state.lesson.live_names().into_iter();
+    let names = props.state.lesson().live_names().into_iter();
     let fields =
-        names.filter(|name| live::value(&props.state.show.run, name).is_some()).map(|name| {
+        names.filter(|name| live::value(&props.state.show().run, name).is_some()).map(|name| {
             html! { <li>{ strings::setting_label(name) }{ " " }{ live_number(name, None, props) }</li> }
         });
     html! { <ul class="own-numbers">{ for fields }</ul> }
 }
 
 fn changes(StateProps { state, .. }: &StateProps) -> Html {
-    let run = &*state.show.run;
-    let written = state.written[state.slide().variant].as_deref();
+    let run = &*state.show().run;
+    let written = state.current.written()[state.slide().variant].as_deref();
     let before = written.map_or(&[][..], |written| &written.compiled.edits);
     let line = |added, run, edit| {
         html! { <li>{ isolated(&strings::change_of_run(added, &in_words(state, run, edit))) }</li> }
@@ -139,7 +143,7 @@ fn changes(StateProps { state, .. }: &StateProps) -> Html {
 
 fn in_words(state: &State, run: &Run, edit: &Edit) -> String {
     let text = edit.to_string();
-    match state.lesson.defences.iter().find(|defence| defence.edit.text == text) {
+    match state.lesson().defences.iter().find(|defence| defence.edit.text == text) {
         Some(defence) => defence.title.clone(),
         None => narrate::edit_sentence(run.names(), edit),
     }

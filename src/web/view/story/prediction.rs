@@ -2,7 +2,7 @@
 
 use lockscope_narrate::isolated;
 use lockscope_state::action::AnswerAction;
-use lockscope_state::model::Pace;
+use lockscope_state::story::Pace;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -12,20 +12,20 @@ use crate::browser::dispatch::{StateProps, on_click};
 /// The slide of a question. `decided` shows the run's answer.
 pub fn prediction(question: usize, decided: bool, props: &StateProps) -> Html {
     let state = &props.state;
-    let text = &state.lesson.predictions[question].question;
+    let text = &state.lesson().predictions[question].question;
     // The last sentence asks. Those before it give the situation.
     let (given, asked) = text.split_at(text.rfind(". ").map_or(0, |stop| stop + 2));
     let right = decided.then(|| state.right_answer(question)).flatten();
-    let order = state.lesson.answer_order(question).into_iter().enumerate();
+    let order = state.lesson().answer_order(question).into_iter().enumerate();
     let answers = order.map(|(place, index)| {
         answer(&Row { question, index, place, decided, happened: right == Some(index) }, props)
     });
-    let is_ahead = !decided && state.story.pace == Pace::Travel(state.story.slide);
+    let is_ahead = !decided && state.story.pace() == Pace::Travel(state.story.slide());
     html! {
         <div id="predict" class={classes!("prediction", decided.then_some("decided"), is_ahead.then_some("is-ahead"))}>
             <p class="given">{ isolated(given) }</p>
             <h1 id="question" tabindex="-1">{ isolated(asked) }</h1>
-            if state.presenter.present { { vote::legend(question, decided, props) } }
+            if state.page.is_presenting() { { vote::legend(question, decided, props) } }
             <ol class="answers">{ for answers }</ol>
             if decided { <p class="feedback">{ isolated(&state.feedback(question)) }</p> }
         </div>
@@ -43,13 +43,13 @@ struct Row {
 }
 
 fn answer(row: &Row, props: &StateProps) -> Html {
-    let (state, in_class) = (&props.state, props.state.presenter.present);
+    let (state, in_class) = (&props.state, props.state.page.is_presenting());
     let guessed = !in_class && state.guess_for(row.question) == Some(row.index);
     let class =
         classes!("answer", row.happened.then_some("happened"), guessed.then_some("guessed"));
     let tag = if row.happened && state.asks_for_change(row.question) {
         Some(strings::quiz::PREVENTS_IT)
-    } else if state.lesson.predictions[row.question].asks_why() {
+    } else if state.lesson().predictions[row.question].asks_why() {
         strings::reason_tag(guessed, row.happened)
     } else {
         strings::answer_tag(guessed, row.happened)
@@ -58,7 +58,7 @@ fn answer(row: &Row, props: &StateProps) -> Html {
         <>
             <span class="answer-key">{ row.place + 1 }<span class="aloud">{ "." }</span></span>
             <span>
-                { isolated(&state.lesson.predictions[row.question].answers[row.index].text) }
+                { isolated(&state.lesson().predictions[row.question].answers[row.index].text) }
                 if let Some(tag) = tag {
                     { " " }
                     <small>{ tag }</small>
@@ -67,7 +67,7 @@ fn answer(row: &Row, props: &StateProps) -> Html {
         </>
     };
     let hands = match (in_class, row.decided) {
-        (true, true) => vote::bars(&state.answers.hands[row.question], row.index),
+        (true, true) => vote::bars(&state.story.answers().hands[row.question], row.index),
         (true, false) => vote::fields(row.question, row.index, row.place, props),
         (false, true) => html! {},
         (false, false) => {

@@ -5,8 +5,8 @@ use lockscope_lesson::language::own_seconds;
 use lockscope_lesson::{Block, Inline, LinkTarget, live};
 use lockscope_narrate::isolated;
 use lockscope_state::action::{PageAction, PlaybackAction, StoryAction, TaskAction};
-use lockscope_state::model::DialogKind;
-use lockscope_state::script::{Content, variant_index};
+use lockscope_state::page::DialogKind;
+use lockscope_state::story::script::{Content, variant_index};
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -18,13 +18,13 @@ use crate::view::widgets::close_popover;
 
 /// The popovers for all evidence badges in these blocks.
 pub fn evidence(list: &[Block], state: &State) -> Html {
-    let all = state.lesson.evidence.iter();
+    let all = state.lesson().evidence.iter();
     all.filter(|e| list.iter().any(|b| b.refers_to(&e.id))).map(|e| source(&e.id, state)).collect()
 }
 
 /// The popover for one piece of evidence.
 pub fn source(id: &str, state: &State) -> Html {
-    let Some(e) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
+    let Some(e) = state.lesson().evidence.iter().find(|e| e.id == id) else { return html! {} };
     html! {
         <div key={e.id.clone()} popover="auto" class="evidence" id={format!("evidence-{}", e.id)}>
             <p>
@@ -67,7 +67,9 @@ fn list_items(items: &[Vec<Block>], props: &StateProps) -> Html {
 
 /// The mark after a claim. It opens the evidence, and the story waits meanwhile.
 pub fn mark(id: &str, StateProps { state, to }: &StateProps) -> Html {
-    let Some(evidence) = state.lesson.evidence.iter().find(|e| e.id == id) else { return html! {} };
+    let Some(evidence) = state.lesson().evidence.iter().find(|e| e.id == id) else {
+        return html! {};
+    };
     let word = evidence.kind.word();
     html! {
         <button
@@ -95,13 +97,13 @@ fn inlines(line: &[Inline], props: &StateProps) -> Html {
 
 fn link(target: &LinkTarget, inner: &[Inline], props: &StateProps) -> Html {
     let words = inlines(inner, props);
-    let (state, lesson) = (&props.state, &props.state.lesson);
+    let (state, lesson) = (&props.state, props.state.lesson());
     let mut pressed = None;
     let action = match target {
         LinkTarget::Lesson(id) => {
             return html! { <a href={url_of(&format!("#/lesson/{id}"))}>{ words }</a> };
         }
-        LinkTarget::Live(name) if live::value(&state.show.run, name).is_none() => return words,
+        LinkTarget::Live(name) if live::value(&state.show().run, name).is_none() => return words,
         LinkTarget::Live(name) => {
             let text = String::from_iter(inner.iter().map(Inline::plain_text));
             return live_number(name, own_seconds(&text).map(|(_, unit)| unit), props);

@@ -1,8 +1,8 @@
 //! A vote by show of hands: two fields for each answer, and then two bars.
 
 use lockscope_state::action::{AnswerAction, StoryAction};
-use lockscope_state::model::Hands;
-use lockscope_state::script::Content;
+use lockscope_state::story::Hands;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub fn field_id(position: usize) -> String {
 /// The names of the two rounds.
 pub fn legend(question: usize, decided: bool, props: &StateProps) -> Html {
     let again = on_click(&props.to, Action::Story(StoryAction::Open(Content::Question(question))));
-    let hands = &props.state.answers.hands[question];
+    let hands = &props.state.story.answers().hands[question];
     let rounds = (0..2).filter(|round| !decided || was_held(hands, *round));
     html! {
         <p class="rounds">
@@ -36,8 +36,8 @@ pub fn legend(question: usize, decided: bool, props: &StateProps) -> Html {
 
 /// The fields for the answer at `place` on the screen.
 pub fn fields(question: usize, answer: usize, place: usize, props: &StateProps) -> Html {
-    let hands = &props.state.answers.hands[question];
-    let text = &props.state.lesson.predictions[question].answers[answer].text;
+    let hands = &props.state.story.answers().hands[question];
+    let text = &props.state.lesson().predictions[question].answers[answer].text;
     let field = |round: usize| {
         let position = round * hands.len() + place;
         let to = props.to.clone();

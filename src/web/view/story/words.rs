@@ -4,7 +4,7 @@ use lockscope_documents::reported;
 use lockscope_lesson::{Beat, Block};
 use lockscope_narrate::isolated;
 use lockscope_state::action::StoryAction;
-use lockscope_state::script::Content;
+use lockscope_state::story::script::Content;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -26,10 +26,10 @@ use crate::view::workbench_chunk;
 /// The region of the words.
 pub fn words(props: &StateProps) -> Html {
     let state = &props.state;
-    let is_replaced = state.selection.perspective.is_some()
-        || state.tasks.level.is_some()
+    let is_replaced = state.workbench.selection().perspective.is_some()
+        || state.story.level().is_some()
         || state.is_sandbox()
-        || state.lesson.is_quiz() && state.slide().content == Content::End && state.shows_slide();
+        || state.lesson().is_quiz() && state.slide().content == Content::End && state.shows_slide();
     let body = if let Some(chunk) = workbench_chunk::loaded().filter(|_| is_replaced) {
         (chunk.words)(props)
     } else if let Some(words) = Figure::of_page().and_then(|figure| figure.introduction(state)) {
@@ -41,7 +41,8 @@ pub fn words(props: &StateProps) -> Html {
     };
     let deed_plays = state.playing_deed().map(|_| "deed-plays");
     let has_goal = (state.shows_slide() && state.has_goal()).then_some("has-goal");
-    let class = classes!("slide", has_goal, state.editing.tuning.then_some("tuning"), deed_plays);
+    let class =
+        classes!("slide", has_goal, state.current.editing().tuning.then_some("tuning"), deed_plays);
     html! {
         <>
             <section
@@ -62,7 +63,7 @@ pub fn words(props: &StateProps) -> Html {
 }
 
 fn slide(props: &StateProps) -> Html {
-    let lesson = &props.state.lesson;
+    let lesson = props.state.lesson();
     match props.state.slide().content {
         Content::Opening => html! {
             <>
@@ -70,7 +71,7 @@ fn slide(props: &StateProps) -> Html {
                 <p class="hook">{ isolated(&lesson.hook) }</p>
                 if let Some(report) = &lesson.report {
                     { node(&reported(report)) }
-                } else if props.state.story.script.position(Content::Intro).is_none() {
+                } else if props.state.story.script().position(Content::Intro).is_none() {
                     { prose(&lesson.intro, props) }
                 }
             </>
@@ -95,9 +96,9 @@ fn prose(list: &[Block], props: &StateProps) -> Html {
 }
 
 fn story_part(beat: &Beat, props: &StateProps) -> Html {
-    let (state, lesson) = (&props.state, &props.state.lesson);
+    let (state, lesson) = (&props.state, props.state.lesson());
     let linked = state.linked_run();
-    let opens = state.story.slide == 0 && linked.is_none();
+    let opens = state.story.slide() == 0 && linked.is_none();
     let is_first = state.slide().content == Content::Part(0) && linked.is_none();
     let follows_symptom = is_first && lesson.report.is_some();
     let title = linked.map_or(if opens { &lesson.title } else { &beat.title }, |run| &run.title);

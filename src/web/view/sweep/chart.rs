@@ -91,7 +91,7 @@ pub fn SweepChart(SweepChartProps { page, open, children }: &SweepChartProps) ->
         redraw.emit(());
     });
     // A projector enlarges the words, and the charts with them.
-    let zoom = if page.state.presenter.present && size.0 > 2 * LEAST.0 { 3 } else { 2 };
+    let zoom = if page.state.page.is_presenting() && size.0 > 2 * LEAST.0 { 3 } else { 2 };
     // One line's charts stand above the slider, so its thumb can stand below the pin.
     let is_below_axis = results.figures().iter().all(|figure| results.lines_of(figure).len() == 1);
     translatable(html! {
@@ -220,7 +220,7 @@ fn ways_on(page: &StateProps, open: &Shared<OpenSweep>, results: &Results) -> Ht
                 kind: &'static str,
                 text: fn(&Results) -> String| {
         let (name, open) =
-            (format!("lockscope-{}-sweep.{ending}", page.state.lesson.id), open.clone());
+            (format!("lockscope-{}-sweep.{ending}", page.state.lesson().id), open.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             browser::save(&name, kind, &text(&open.progress.results.borrow()));
         });
@@ -228,7 +228,7 @@ fn ways_on(page: &StateProps, open: &Shared<OpenSweep>, results: &Results) -> Ht
     };
     let (page_now, shown) = (page.clone(), open.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        let actions = worst_run(&page_now.state.lesson, &shown).unwrap_or_default();
+        let actions = worst_run(page_now.state.lesson(), &shown).unwrap_or_default();
         actions.into_iter().for_each(|action| page_now.to.dispatch(Action::Edit(action)));
     });
     html! {

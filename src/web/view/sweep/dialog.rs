@@ -1,6 +1,6 @@
 //! The workbench's sweep: a form about the run on screen, and the chart below it.
 
-use lockscope_state::sweep::{SweepForm, Varied};
+use lockscope_state::workbench::sweep::{SweepForm, Varied};
 use lockscope_state::{State, strings};
 use lockscope_sweep::FIGURES;
 use web_sys::HtmlInputElement;
@@ -15,7 +15,9 @@ use crate::view::widgets::Choice;
 pub fn SweepDialog(page: &StateProps) -> Html {
     let form = use_state(|| page.state.sweep_form(page.state.variables().swap_remove(0).0));
     let sweep = |state: &State, form: &SweepForm| {
-        state.own_sweep(&with_units(form)).and_then(|sweep| OpenSweep::new(&state.lesson, sweep, 0))
+        state
+            .own_sweep(&with_units(form))
+            .and_then(|sweep| OpenSweep::new(state.lesson(), sweep, 0))
     };
     // The form's first values run at once, so that the dialog opens on a chart.
     let open = use_state(|| sweep(&page.state, &form));

@@ -37,9 +37,9 @@ fn opened(lesson: &Lesson, sweep: &Sweep, draw: Option<usize>) -> Result<Rc<Open
 pub fn SweepStage(page: &StateProps) -> Html {
     let again = use_force_update();
     let Some(sweep) = page.state.shown_sweep() else { return html! {} };
-    let chart = match opened(&page.state.lesson, sweep, None) {
+    let chart = match opened(page.state.lesson(), sweep, None) {
         Ok(open) => {
-            let (lesson, chosen) = (page.state.lesson.clone(), sweep.clone());
+            let (lesson, chosen) = (page.state.lesson().clone(), sweep.clone());
             let on_choice = Callback::from(move |index: String| {
                 // The next render reports an error.
                 let _ = opened(&lesson, &chosen, index.parse().ok());

@@ -7,14 +7,15 @@ use lockscope_core::sim::Micros;
 use lockscope_diagram::timing::{Lengths, Outcome, OutcomeKind, TimeAxis};
 use lockscope_lesson::live::LiveValue;
 use lockscope_narrate::{isolated, short_name};
-use lockscope_state::action::DragAction;
+use lockscope_state::action::{DragAction, StageAction, TimingChange};
+use lockscope_state::stage::{Puzzle, TimedFault};
 use lockscope_state::strings::timing as strings;
-use lockscope_state::{Action, Puzzle, State, TimedFault, TimingChange};
+use lockscope_state::{Action, State};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::browser::dispatch::{Dispatcher, Message, StateProps};
+use crate::browser::dispatch::{Dispatcher, StateProps};
 use crate::browser::svg_nodes::node;
 
 /// Dragging one of these elements moves the handle by the distance that the pointer moves.
@@ -46,7 +47,7 @@ impl Handle {
         fault: &TimedFault,
     ) -> Handle {
         let Lengths { axis, band_start, step, steps, .. } = *lengths;
-        let compiled = &state.show.run.compiled;
+        let compiled = &state.show().run.compiled;
         let length =
             compiled.edits[fault.edit].lasts.filter(|length| *length < compiled.plan.until);
         let (to, fault, shortest) = (to.clone(), fault.clone(), lengths.shortest_harmful());
@@ -70,7 +71,7 @@ impl Handle {
         self.set(Micros(position * self.step.0));
         // A mask with the bits `first..=last` set.
         let passed = (2 << last) - (1 << first);
-        self.to.0.emit(Message::Timing(TimingChange::Uncover(passed)));
+        self.to.dispatch(Action::Stage(StageAction::Timing(TimingChange::Uncover(passed))));
     }
 
     fn let_go(&self) {
@@ -84,8 +85,8 @@ impl Handle {
 
     /// The question, the band and the handle, for a time axis of this many pixels.
     pub fn view(&self, state: &State, lengths: &Lengths, width: i32) -> Html {
-        let (run, noun, is_covered) = (&state.show.run, lengths.noun(), state.covers_band());
-        let uncovered = if is_covered { state.timing().uncovered } else { u64::MAX };
+        let (run, noun, is_covered) = (&state.show().run, lengths.noun(), state.covers_band());
+        let uncovered = if is_covered { state.stage.uncovered() } else { u64::MAX };
         let share = |time: Micros| time.0 as f64 / self.axis.length().0 as f64;
         let style = format!(
             "--left:{};--width:{};--count:{};--inset:0;--index:calc({}/{})",
@@ -151,12 +152,13 @@ fn fraction(share: f64) -> String {
 /// duration. The handle then snaps to that duration.
 #[hook]
 pub fn use_puzzle(state: &State, handle: Option<Handle>) {
-    let timing = state.timing();
     let ending = handle.as_ref().and_then(|handle| {
         let position = handle.shortest?.0 / handle.step.0;
         let is_beside = (position..=position + 1).contains(&handle.position());
-        let is_found = is_beside && timing.uncovered >> position & 1 == 1 && !state.editing.tuning;
-        match timing.puzzle? {
+        let is_found = is_beside
+            && state.stage.uncovered() >> position & 1 == 1
+            && !state.current.editing().tuning;
+        match state.stage.puzzle()? {
             Puzzle::Open if is_found => Some(Puzzle::Found),
             Puzzle::GivenUp => Some(Puzzle::Shown),
             _ => None,
@@ -164,7 +166,7 @@ pub fn use_puzzle(state: &State, handle: Option<Handle>) {
     });
     use_effect_with(ending, move |ending| {
         if let Some((handle, ending)) = handle.zip(*ending) {
-            handle.to.0.emit(Message::Timing(TimingChange::Puzzle(ending)));
+            handle.to.dispatch(Action::Stage(StageAction::Timing(TimingChange::Puzzle(ending))));
             handle.shortest.into_iter().for_each(|shortest| handle.jump_to(shortest));
         }
     });

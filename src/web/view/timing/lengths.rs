@@ -7,7 +7,8 @@ use js_sys::Date;
 use lockscope_core::run;
 use lockscope_core::systems::Registry;
 use lockscope_diagram::timing::Lengths;
-use lockscope_state::{State, TimedFault};
+use lockscope_state::State;
+use lockscope_state::stage::TimedFault;
 use yew::prelude::*;
 
 use crate::browser::dispatch::Shared;
@@ -32,7 +33,7 @@ thread_local! {
 /// component as the outcomes arrive.
 #[hook]
 pub fn use_lengths(state: &State, fault: Option<&TimedFault>) -> Option<SharedLengths> {
-    let inputs = (Shared(state.show.run.clone()), fault.cloned());
+    let inputs = (Shared(state.show().run.clone()), fault.cloned());
     let lengths = use_memo(inputs, |(_, fault)| lengths_of(state, fault.as_ref()?));
     let (lengths, redraw) = ((*lengths).clone(), use_force_update());
     let unfinished = lengths.clone().filter(|lengths| !lengths.borrow().is_complete());
@@ -60,8 +61,8 @@ pub fn use_lengths(state: &State, fault: Option<&TimedFault>) -> Option<SharedLe
 /// The cached band if it matches this run and fault, or else a new one that has yet to be
 /// simulated. `None` if the run has too many events or its fault cannot be varied.
 fn lengths_of(state: &State, fault: &TimedFault) -> Option<SharedLengths> {
-    let run = Some(&state.show.run).filter(|run| run.record.events.len() <= MOST_EVENTS)?;
-    let (edits, edit) = fault.without_later_presses(&state.edits);
+    let run = Some(&state.show().run).filter(|run| run.record.events.len() <= MOST_EVENTS)?;
+    let (edits, edit) = fault.without_later_presses(state.edits());
     let compiled = match fault.has_later_presses() {
         true => run::compile(&run.compiled.scenario, &edits, &Registry::standard()).ok()?,
         false => run.compiled.clone(),

@@ -11,9 +11,11 @@ mod size;
 use lockscope_cluster::Caption;
 use lockscope_core::run::NodeKind;
 use lockscope_diagram::timing::{Lengths, Summary};
-use lockscope_state::caption_markup::caption_markup;
+use lockscope_state::State;
+use lockscope_state::action::TimingChange;
+use lockscope_state::stage::caption_markup::caption_markup;
+use lockscope_state::stage::{Puzzle, TimedFault};
 use lockscope_state::strings::timing as strings;
-use lockscope_state::{Puzzle, State, TimedFault, TimingChange};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -101,13 +103,13 @@ fn change_button(page: &StateProps, fault: Option<(&Lengths, &TimedFault)>) -> H
 }
 
 fn has_many_lanes(state: &State) -> bool {
-    let names = state.show.run.names();
+    let names = state.show().run.names();
     names.deployment.is_independent() || names.of_kind(NodeKind::Client).count() > 2
 }
 
 /// The caption that says how the whole run ends.
 fn summary_of(state: &State, lengths: &Lengths, fault: &TimedFault) -> Html {
-    let (run, puzzle) = (&state.show.run, state.timing().puzzle);
+    let (run, puzzle) = (&state.show().run, state.stage.puzzle());
     let length = run.compiled.edits[fault.edit].lasts;
     let boundary = lengths.shortest_harmful().filter(|_| !state.covers_band());
     let Summary { tone, title, text } = match boundary.filter(|_| boundary == length) {

@@ -29,7 +29,7 @@ pub struct PlotProps {
 /// Draws the timing diagram. During playback, it re-renders on every frame.
 #[component]
 pub fn Plot(PlotProps { state, animation, axis, size, is_whole }: &PlotProps) -> Html {
-    let run = use_memo(Shared(state.show.run.clone()), |run| LiveRun::of(run.0.clone()));
+    let run = use_memo(Shared(state.show().run.clone()), |run| LiveRun::of(run.0.clone()));
     let now = use_frame_time(state, animation);
     let axis = axis.unwrap_or_else(|| run.axis_around(now));
     let places = use_memo((axis, *size), |_| RefCell::new(LabelPlaces::default()));

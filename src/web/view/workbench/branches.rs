@@ -6,8 +6,8 @@ use std::rc::Rc;
 use lockscope_core::run::{Branch, LONGEST_NAME};
 use lockscope_narrate::isolated;
 use lockscope_state::action::{Against, SearchAction, WorkAction};
-use lockscope_state::model::Tab;
-use lockscope_state::other_edition::EditionBranch;
+use lockscope_state::saved_work::other_edition::EditionBranch;
+use lockscope_state::workbench::Tab;
 use lockscope_state::{Action, State, strings};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -34,16 +34,16 @@ pub struct BranchesProps {
 impl PartialEq for BranchesProps {
     fn eq(&self, other: &BranchesProps) -> bool {
         let (a, b) = (&self.page.state, &other.page.state);
-        Rc::ptr_eq(&a.work.kept, &b.work.kept)
+        Rc::ptr_eq(a.work.kept(), b.work.kept())
             && in_sight(a) == in_sight(b)
-            && a.work.branch == b.work.branch
-            && a.work.deleted == b.work.deleted
-            && a.work.unopened == b.work.unopened
+            && a.work.branch() == b.work.branch()
+            && a.work.deleted() == b.work.deleted()
+            && a.work.unopened() == b.work.unopened()
     }
 }
 
 fn in_sight(state: &State) -> bool {
-    state.workbench && state.tools.tab != Tab::Inspect
+    state.workbench.is_open() && state.workbench.tab() != Tab::Inspect
 }
 
 /// The branches of other editions, and a callback that reads them again.
@@ -73,18 +73,18 @@ pub fn Branches(props: &BranchesProps) -> Html {
     let (props, state) = (&props.page, &props.page.state);
     let (others, on_import) = use_other_editions(state.saved_key());
     let skipped = use_state_eq(|| 0);
-    let list = state.work.kept.branches.list();
+    let list = state.work.kept().branches.list();
     // A single run from the lesson needs no list.
     let listed =
-        list.len() > 1 || state.made() > 0 || state.work.deleted.is_some() || !others.is_empty();
+        list.len() > 1 || state.made() > 0 || state.work.deleted().is_some() || !others.is_empty();
     let (own, other) = (shown(list.len(), *skipped), shown(others.len(), *skipped));
     let older = own.start.min(OLDER) + other.start.min(OLDER);
     let next = *skipped + own.len().max(other.len());
     // The current branch is always listed.
     let rows =
-        list.iter().enumerate().filter(|(i, b)| own.contains(i) || b.id == state.work.branch);
+        list.iter().enumerate().filter(|(i, b)| own.contains(i) || b.id == state.work.branch());
     let rows = rows.map(|(_, branch)| row(props, branch));
-    let rows = rows.chain(others[other].iter().map(|other| edition_row(&state.lesson.id, other)));
+    let rows = rows.chain(others[other].iter().map(|other| edition_row(&state.lesson().id, other)));
     let turn = |word: String, to: usize| {
         let skipped = skipped.setter();
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -118,7 +118,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
 
 /// Offers to bring back the branch that was just deleted.
 fn deleted(props: &StateProps) -> Html {
-    let Some(branch) = &props.state.work.deleted else { return html! {} };
+    let Some(branch) = &props.state.work.deleted() else { return html! {} };
     let to = props.to.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         to.dispatch(Action::Work(WorkAction::Revive));
@@ -137,7 +137,7 @@ fn deleted(props: &StateProps) -> Html {
 fn row(props: &StateProps, branch: &Branch) -> Html {
     let (state, id) = (&props.state, branch.id);
     let name = state.name_of(branch);
-    let here = id == state.work.branch;
+    let here = id == state.work.branch();
     // A verdict costs a simulation, so a hidden list has none.
     let verdict = in_sight(state).then(|| state.verdict_of(branch)).flatten();
     let word = verdict.as_ref().map_or(strings::NOT_SEEN, |v| v.1.as_str());
@@ -182,7 +182,7 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
                     { act(strings::DELETE, Action::Work(WorkAction::Delete(id))) }
                 }
             </div>
-            if let Some((_, words)) = state.work.unopened.as_ref().filter(|u| u.0 == id) {
+            if let Some((_, words)) = state.work.unopened().as_ref().filter(|u| u.0 == id) {
                 <p class="wrong">{ isolated(words) }</p>
             }
         </li>
@@ -256,7 +256,7 @@ fn Rename(props: &RenameProps) -> Html {
 
 /// The controls that save and open files.
 fn files(props: &StateProps, on_import: Callback<()>) -> Html {
-    let kept = &props.state.work.kept;
+    let kept = props.state.work.kept();
     let answered =
         kept.answers.iter().any(|a| a.said.is_some()) || kept.solved.iter().any(|s| s.yes);
     let forget = on_click(&props.to, Action::Work(WorkAction::Forget));

@@ -14,7 +14,8 @@ use crate::browser::{self, pending};
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
 pub fn use_trial(state: &State, to: &Dispatcher) {
-    let tried = state.trial.as_ref().filter(|_| state.tries()).map(|trial| trial.outcomes.len());
+    let tried =
+        state.story.trial().as_ref().filter(|_| state.tries()).map(|trial| trial.outcomes.len());
     let to = to.clone();
     use_effect_with(tried, move |tried| {
         let next = tried.map(|_| {
@@ -29,10 +30,10 @@ pub fn use_trial(state: &State, to: &Dispatcher) {
 /// The label, the button that pins it, and what each attack did.
 pub fn label(props: &StateProps) -> Html {
     let state = &props.state;
-    let Some(pin) = state.lesson.pin.as_ref().filter(|_| state.tasks.level.is_none()) else {
+    let Some(pin) = state.lesson().pin.as_ref().filter(|_| state.story.level().is_none()) else {
         return html! {};
     };
-    let trial = state.trial.as_deref();
+    let trial = state.story.trial();
     let tries = state.tries();
     let (look, word) = match trial {
         None => (Some("loose"), strings::LOOSE),
@@ -40,7 +41,7 @@ pub fn label(props: &StateProps) -> Html {
         Some(_) if tries => (None, strings::HOLDS),
         Some(_) => (None, strings::STAYS),
     };
-    let on = state.lesson.defences.iter().zip(state.lesson.design(&state.edits));
+    let on = state.lesson().defences.iter().zip(state.lesson().design(state.edits()));
     let on: Vec<&str> = on.filter(|(_, on)| *on).map(|(d, _)| d.title.as_str()).collect();
     let to = props.to.clone();
     let onclick =

@@ -3,9 +3,10 @@
 use lockscope_core::run::{Edit, EditNumber};
 use lockscope_lesson::live;
 use lockscope_narrate::isolated;
-use lockscope_state::action::{DragAction, EditAction};
-use lockscope_state::model::{DialogKind, Field, Number};
-use lockscope_state::{Action, State, TimingChange, strings};
+use lockscope_state::action::{DragAction, EditAction, TimingChange};
+use lockscope_state::current_run::{Field, Number};
+use lockscope_state::page::DialogKind;
+use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use crate::browser;
@@ -19,9 +20,10 @@ use crate::view::timing_chunk::{open_timing, shortest_pause_button};
 /// controls of their own, which would move if they also joined this list.
 pub fn faults(props: &StateProps) -> Html {
     let (state, to) = (&props.state, &props.to);
-    let ttl = state.ttl().and_then(|(key, _)| live::edit_index(&state.show.run, key));
-    let listed = |i: &usize| Some(*i) != ttl && !state.is_fix(&state.edits[*i]);
-    let items: Vec<_> = (0..state.edits.len()).filter(listed).map(|i| item(state, to, i)).collect();
+    let ttl = state.ttl().and_then(|(key, _)| live::edit_index(&state.show().run, key));
+    let listed = |i: &usize| Some(*i) != ttl && !state.is_fix(&state.edits()[*i]);
+    let items: Vec<_> =
+        (0..state.edits().len()).filter(listed).map(|i| item(state, to, i)).collect();
     html! {
         <section class="panel faults" aria-labelledby="edits-title">
             <div class="panel-head">
@@ -50,9 +52,9 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
         sender.dispatch(Action::Edit(EditAction::Remove(index)));
         browser::focus("edits-title");
     });
-    let numbers = state.show.numbers(index);
+    let numbers = state.show().numbers(index);
     // The button below the list leads to the first pause.
-    let first_pause = state.show.run.compiled.edits.iter().position(Edit::is_stop);
+    let first_pause = state.show().run.compiled.edits.iter().position(Edit::is_stop);
     let sought = !is_homework()
         && state.offers_timing()
         && Some(index) != first_pause
@@ -65,7 +67,7 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
         <li key={index}>
             <span>
                 { isolated(edit) }
-                if state.show.run.unused_edits.contains(&index) {
+                if state.show().run.unused_edits.contains(&index) {
                     <span class="quiet">{ " " }{ strings::NO_OCCASION }</span>
                 }
             </span>
@@ -107,7 +109,7 @@ pub fn number_id(number: Number) -> String {
 
 /// The id of the run's first duration field, for the keyboard shortcut.
 pub fn first_length(state: &State) -> Option<String> {
-    let all = (0..state.edits.len()).flat_map(|i| state.show.numbers(i));
+    let all = (0..state.edits().len()).flat_map(|i| state.show().numbers(i));
     let mut lengths = all.filter(|n| n.0.span == EditNumber::Length);
     lengths.next().map(|n| number_id(n.0))
 }

@@ -3,7 +3,7 @@
 use lockscope_core::run::{Edit, parse_edit};
 use lockscope_lesson::Defence;
 use lockscope_state::action::{Against, EditAction, SearchAction};
-use lockscope_state::number_field::{in_seconds, seconds};
+use lockscope_state::current_run::number_field::{in_seconds, seconds};
 use lockscope_state::{Action, strings};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ pub fn fixes(StateProps { state, to }: &StateProps) -> Html {
         return html! {};
     }
     let switches = defences.into_iter().map(|(i, defence)| {
-        let on = state.edits.contains(&defence.edit.text);
+        let on = state.edits().contains(&defence.edit.text);
         let onclick = on_click(to, Action::Edit(EditAction::Defend(i)));
         let compare =
             on_click(to, Action::Search(SearchAction::Compare(Some(Against::Defence(i)))));
@@ -73,7 +73,7 @@ pub fn switches(StateProps { state, to }: &StateProps) -> Html {
     html! {
         <>
             for (index, defence) in state.defences().into_iter().filter(is_allowed) {
-                { toggle(&defence.title, state.edits.contains(&defence.edit.text), on_click(to, Action::Edit(EditAction::Defend(index)))) }
+                { toggle(&defence.title, state.edits().contains(&defence.edit.text), on_click(to, Action::Edit(EditAction::Defend(index)))) }
             }
             if state.task_needs(sets_ttl) {
                 <Ttl {state} {to} />

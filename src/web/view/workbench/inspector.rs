@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_narrate::{self as narrate, isolated};
+use lockscope_narrate as narrate;
+use lockscope_narrate::isolated;
 use lockscope_state::action::SelectAction;
-use lockscope_state::playhead::StepSize;
+use lockscope_state::stage::StepSize;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -19,13 +20,17 @@ const MANY: usize = 8;
 /// Renders each node's knowledge in a table, and marks the last step's changes with text.
 pub fn knowledge(props: &StateProps) -> Html {
     let state = &props.state;
-    let names = state.show.run.names();
+    let names = state.show().run.names();
     // A perspective shows one node, so it needs no grouping.
-    let crowd =
-        names.of_kind(NodeKind::Client).count() > MANY && state.selection.perspective.is_none();
-    let told = |node: &ProcId| match &state.selection.perspective {
+    let crowd = names.of_kind(NodeKind::Client).count() > MANY
+        && state.workbench.selection().perspective.is_none();
+    let told = |node: &ProcId| match &state.workbench.selection().perspective {
         Some(perspective) => perspective.node == *node,
-        None => !crowd || state.program == *node || names.node(*node).kind != NodeKind::Client,
+        None => {
+            !crowd
+                || state.workbench.program() == *node
+                || names.node(*node).kind != NodeKind::Client
+        }
     };
     let nodes = (0..names.nodes.len()).map(|lane| ProcId(lane as u16)).filter(told);
     let rows: Html = nodes.map(|node| node_rows(props, node, crowd)).collect();
@@ -46,10 +51,10 @@ pub fn knowledge(props: &StateProps) -> Html {
 
 /// What one node knows. In a `crowd`, only the selected node shows all its lines.
 fn node_rows(props: &StateProps, node: ProcId, crowd: bool) -> Html {
-    let (state, names) = (&props.state, props.state.show.run.names());
+    let (state, names) = (&props.state, props.state.show().run.names());
     let [knows, then] = known(state, node);
     let (old, label) = (&then.lines, &names.node(node).label);
-    let (to, selected) = (props.to.clone(), state.program == node);
+    let (to, selected) = (props.to.clone(), state.workbench.program() == node);
     let choose =
         Callback::from(move |_: MouseEvent| to.dispatch(Action::Select(SelectAction::Node(node))));
     // The program panel shows the program's status. Repeat it here only if it is the sole line.
@@ -100,8 +105,8 @@ fn node_rows(props: &StateProps, node: ProcId, crowd: bool) -> Html {
 
 /// Groups many clients by program position.
 fn places(state: &State) -> Html {
-    let world = state.show.world(state.head);
-    let groups = narrate::alike(&state.show.run, &world);
+    let world = state.show().world(state.head());
+    let groups = narrate::alike(&state.show().run, &world);
     html! {
         <tbody>
             for alike in groups {
@@ -120,8 +125,8 @@ fn places(state: &State) -> Html {
 /// A node's knowledge at the playhead and one step earlier. A perspective uses only the node's own
 /// observations.
 pub fn known(state: &State, node: ProcId) -> [Rc<narrate::NodeReport>; 2] {
-    let (show, head) = (&state.show, state.head);
-    let Some(perspective) = &state.selection.perspective else {
+    let (show, head) = (state.show(), state.head());
+    let Some(perspective) = &state.workbench.selection().perspective else {
         // The earlier world comes first, because the later one continues from it.
         let before = show.knows(show.stepped(head, StepSize::Event, false), node);
         return [show.knows(head, node), before];

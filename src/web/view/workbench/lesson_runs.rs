@@ -9,11 +9,12 @@ use crate::browser::dispatch::{StateProps, on_click};
 
 pub fn lesson_runs(StateProps { state, to }: &StateProps) -> Html {
     // In a task and in the sandbox, the learner builds the run.
-    if state.tasks.level.is_some() || state.is_sandbox() {
+    if state.story.level().is_some() || state.is_sandbox() {
         return html! {};
     }
-    let shown = Some(state.show.variant).filter(|v| own_edits(&state.lesson, *v) == state.edits);
-    let runs = state.lesson.variants.iter().enumerate().map(|(i, variant)| {
+    let shown =
+        Some(state.show().variant).filter(|v| own_edits(state.lesson(), *v) == state.edits());
+    let runs = state.lesson().variants.iter().enumerate().map(|(i, variant)| {
         let onclick = on_click(to, Action::Edit(EditAction::Variant(i)));
         html! {
             <li>

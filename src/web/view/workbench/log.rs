@@ -42,17 +42,17 @@ pub fn Log(props: &StateProps) -> Html {
     let filter = use_state_eq(|| Filter::All);
     // How many pages back from the newest one.
     let back = use_state_eq(|| 0_usize);
-    let run = Shared(state.show.run.clone());
+    let run = Shared(state.show().run.clone());
     let list = use_memo((run.clone(), *filter), |(run, filter)| listed(state, run, *filter));
     let phases = use_memo(run.clone(), |run| narrate::phases(run));
-    let past = state.head.event.map_or(0, |e| list.partition_point(|s| *s <= e));
+    let past = state.head().event.map_or(0, |e| list.partition_point(|s| *s <= e));
     use_follow(state, &list[..past], back.setter());
     let last = past.saturating_sub(PAGE * *back).max(past.min(PAGE));
-    let jumps = use_jumps(past, list.len(), state.playback.playing);
+    let jumps = use_jumps(past, list.len(), state.playback().playing);
     let first = last.saturating_sub(if jumps { FEW } else { PAGE });
     let entries = list.get(first..last).unwrap_or_default();
     let newest = past.checked_sub(1).and_then(|i| list.get(i)).copied();
-    let step = |event: u32| state.show.stops.partition_point(|s| *s <= event);
+    let step = |event: u32| state.show().stops.partition_point(|s| *s <= event);
     let lit = state.lit();
     // Key entries by event. A jump replaces all entries, so key by position then and update only
     // the text.
@@ -87,11 +87,11 @@ pub fn Log(props: &StateProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| setter.set(to));
         html! { <button type="button" class="quietly" {onclick}>{ word }</button> }
     };
-    let now = match state.head.event {
-        Some(_) => state.show.summary(state.head),
+    let now = match state.head().event {
+        Some(_) => state.show().summary(state.head()),
         None => strings::NOTHING_YET.into(),
     };
-    if state.selection.perspective.is_some() {
+    if state.workbench.selection().perspective.is_some() {
         return perspective_log(state, &props.to);
     }
     html! {
@@ -108,12 +108,12 @@ pub fn Log(props: &StateProps) -> Html {
                 { turn(*back + 1, strings::EARLIER) }
             }
             <section
-                class={classes!("log-scroll", state.selection.asked.is_some().then_some("reads"))}
+                class={classes!("log-scroll", state.workbench.selection().asked.is_some().then_some("reads"))}
                 id="log"
                 tabindex="0"
                 aria-label={strings::EVENTS}
             >
-                if let Some(asked) = &state.selection.asked {
+                if let Some(asked) = &state.workbench.selection().asked {
                     { answer(state, &props.to, asked) }
                 } else {
                     <div class="entries">{ for groups }</div>
@@ -130,20 +130,23 @@ pub fn Log(props: &StateProps) -> Html {
 #[hook]
 fn use_follow(state: &State, past: &[u32], page: UseStateSetter<usize>) {
     let newest = page.clone();
-    use_effect_with((state.playback.jumps, state.playback.playing), move |_| {
+    use_effect_with((state.playback().jumps, state.playback().playing), move |_| {
         newest.set(0);
         browser::reveal_log_entry("[aria-current=step]");
     });
-    let chosen = state.selection.chosen;
+    let chosen = state.workbench.selection().chosen;
     let later = past.len() - past.partition_point(|event| Some(*event) <= chosen);
-    use_effect_with((chosen, state.selection.asked.is_some()), move |&(chosen, asked)| {
-        if asked {
-            browser::reveal_log_entry("#why");
-        } else if chosen.is_some() {
-            page.set(later / PAGE);
-            browser::reveal_log_entry(".lit");
-        }
-    });
+    use_effect_with(
+        (chosen, state.workbench.selection().asked.is_some()),
+        move |&(chosen, asked)| {
+            if asked {
+                browser::reveal_log_entry("#why");
+            } else if chosen.is_some() {
+                page.set(later / PAGE);
+                browser::reveal_log_entry(".lit");
+            }
+        },
+    );
 }
 
 /// Whether the playhead is jumping in a multi-page log, which leaves no time to render a full page.
@@ -170,7 +173,7 @@ fn use_jumps(past: usize, all: usize, plays: bool) -> bool {
 }
 
 fn listed(state: &State, run: &Run, filter: Filter) -> Vec<u32> {
-    let show = &state.show;
+    let show = state.show();
     let of = |node: ProcId, event: &u32| {
         run.record.events.get(*event as usize).is_some_and(|e| e.node == node)
     };
@@ -260,8 +263,9 @@ fn Entry(props: &EntryProps) -> Html {
 
 /// The log of one node's observations, timed by its own clock.
 fn perspective_log(state: &State, to: &Dispatcher) -> Html {
-    let run = &state.show.run;
-    let Some((perspective, seen)) = state.selection.perspective.as_ref().zip(state.seen_so_far())
+    let run = &state.show().run;
+    let Some((perspective, seen)) =
+        state.workbench.selection().perspective.as_ref().zip(state.seen_so_far())
     else {
         return html! {};
     };

@@ -1,8 +1,8 @@
 //! The workbench's extra playback controls: step size, rewind and going to a step.
 
 use lockscope_state::action::{PageAction, PlaybackAction};
-use lockscope_state::model::DialogKind;
-use lockscope_state::playhead::StepSize;
+use lockscope_state::page::DialogKind;
+use lockscope_state::stage::StepSize;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -15,11 +15,12 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
     // A node does not know how many events the whole run has.
     let position = match state.seen_so_far() {
         Some(seen) => strings::events_seen(seen.len()),
-        None => strings::event_number(state.show.step(state.head), state.show.stops.len()),
+        None => strings::event_number(state.show().step(state.head()), state.show().stops.len()),
     };
     let sizes = || SIZES.into_iter().zip(strings::STEP_SIZES);
     let options = Vec::from_iter(sizes().map(|(_, word)| (word.to_owned(), word.to_owned())));
-    let value = sizes().find(|(size, _)| *size == state.playback.size).map_or("", |(_, word)| word);
+    let value =
+        sizes().find(|(size, _)| *size == state.playback().size).map_or("", |(_, word)| word);
     let sender = to.clone();
     let on_choice = move |chosen: String| {
         let mut sizes = SIZES.into_iter().zip(strings::STEP_SIZES);

@@ -25,25 +25,28 @@ const BUTTONS: usize = 4;
 pub fn Program(props: &StateProps) -> Html {
     let state = &props.state;
     // Keep the current line of a long program in view.
-    use_effect_with((state.program, state.head.event), |_| browser::center_line_soon());
+    use_effect_with((state.workbench.program(), state.head().event), |_| {
+        browser::center_line_soon()
+    });
     let nodes = state.nodes();
-    let chosen = nodes.iter().find(|n| n.0 == state.program).or_else(|| nodes.first());
+    let chosen = nodes.iter().find(|n| n.0 == state.workbench.program()).or_else(|| nodes.first());
     let Some((client, label, kind)) = chosen.cloned() else { return html! {} };
     let clients: Vec<_> = nodes.iter().filter(|n| n.2 == NodeKind::Client).collect();
-    let in_perspective = state.selection.perspective.is_some();
-    let last = state.head.event.map(EventId);
+    let in_perspective = state.workbench.selection().perspective.is_some();
+    let last = state.head().event.map(EventId);
     let own = state
-        .selection
+        .workbench
+        .selection()
         .perspective
         .as_ref()
-        .and_then(|e| narrate::own_world(&state.show.run, e, last));
-    let world = own.map_or_else(|| state.show.world(state.head), Rc::new);
+        .and_then(|e| narrate::own_world(&state.show().run, e, last));
+    let world = own.map_or_else(|| state.show().world(state.head()), Rc::new);
     let lists = lines(props, client, &world);
     // Show the client's activity here, near its current line.
     let [own, _] = known(state, client);
     let stuck = !in_perspective
         && kind == NodeKind::Client
-        && narrate::waits(&state.show.run, &world, client).is_some();
+        && narrate::waits(&state.show().run, &world, client).is_some();
     let otherwise = if world.is_down(client) { strings::DOWN } else { strings::NO_PROGRAM };
     let doing = own.lines.iter().find(|l| own.node == client && l.0 == narrate::PROGRAM);
     html! {
@@ -127,11 +130,15 @@ fn whose(clients: &[&(ProcId, String, NodeKind)], now: ProcId, to: &Dispatcher) 
 /// event.
 fn lines(props: &StateProps, client: ProcId, world: &World<Locks>) -> Html {
     let state = &props.state;
-    let in_perspective = state.selection.perspective.is_some();
-    let lit =
-        state.selection.chosen.filter(|_| !in_perspective).and_then(|event| state.line_of(event));
+    let in_perspective = state.workbench.selection().perspective.is_some();
+    let lit = state
+        .workbench
+        .selection()
+        .chosen
+        .filter(|_| !in_perspective)
+        .and_then(|event| state.line_of(event));
     let place = usize::from(client.0);
-    let names = state.show.run.names();
+    let names = state.show().run.names();
     let programs = names.programs.get(place).map(Vec::as_slice).unwrap_or_default();
     let tasks = names.tasks.get(place).map(Vec::as_slice).unwrap_or_default();
     let lists = programs.iter().enumerate().map(|(task, lines)| {
@@ -139,12 +146,12 @@ fn lines(props: &StateProps, client: ProcId, world: &World<Locks>) -> Html {
         let runs =
             at.as_ref().is_some_and(|(s, _)| !matches!(s, TaskState::Idle | TaskState::Ended));
         let down = world.is_down(client);
-        let started = state.head.event.is_some();
+        let started = state.head().event.is_some();
         let here =
             at.and_then(|(s, pc)| narrate::line_of(s, pc)).filter(|_| runs && !down && started);
         let items = lines.iter().enumerate().map(|(i, line)| {
             let current = here == Some(i);
-            let is_lit = lit == Some((task, i)) && state.program == client;
+            let is_lit = lit == Some((task, i)) && state.workbench.program() == client;
             let class = classes!(current.then_some("current"), is_lit.then_some("lit"));
             let onclick = on_select(&props.to, SelectAction::Line(client, task, i));
             html! {

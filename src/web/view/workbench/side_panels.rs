@@ -28,7 +28,7 @@ pub fn SidePanels(props: &SidePanelsProps) -> Html {
     });
     let state =
         props.at_rest.clone().unwrap_or_else(|| props.animation.side.latest.borrow().clone());
-    let class = classes!("side", state.selection.asked.is_some().then_some("asking"));
+    let class = classes!("side", state.workbench.selection().asked.is_some().then_some("asking"));
     let beside = StateProps { state, to: props.to.clone() };
     html! {
         <div {class}>

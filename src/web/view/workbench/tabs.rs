@@ -1,9 +1,10 @@
 //! The workbench: arranges all tools in two tabs.
 
 use lockscope_narrate::isolated;
-use lockscope_state::action::{EditAction, PageAction};
-use lockscope_state::model::{DialogKind, Panel, Tab};
-use lockscope_state::shown_run::ShownRun;
+use lockscope_state::action::{EditAction, WorkbenchAction};
+use lockscope_state::current_run::shown_run::ShownRun;
+use lockscope_state::page::DialogKind;
+use lockscope_state::workbench::{Panel, Tab};
 use lockscope_state::{Action, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
@@ -50,18 +51,18 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     use_trial(state, &page.to);
     let scroller = use_node_ref();
     let scrolled = scroller.clone();
-    use_effect_with((state.tools.tab, state.tasks.level), move |_| {
+    use_effect_with((state.workbench.tab(), state.story.level()), move |_| {
         if let Some(scroller) = scrolled.cast::<Element>() {
             scroller.set_scroll_top(0);
         }
     });
     let asking = state.clone();
-    use_effect_with(state.tools.focus, move |(_, panel)| {
+    use_effect_with(state.workbench.focus(), move |(_, panel)| {
         if let Some(panel) = panel {
             focus(&asking, *panel);
         }
     });
-    let (open, tab) = (state.workbench, state.tools.tab);
+    let (open, tab) = (state.workbench.is_open(), state.workbench.tab());
     let place = TABS.iter().position(|t| t.0 == tab).unwrap_or(0);
     let is_large = use_state_eq(|| false);
     // The log is no use in a phone's small sheet.
@@ -69,7 +70,8 @@ pub fn Workbench(props: &WorkbenchProps) -> Html {
     use_effect_with(tab, move |tab| set_large.set(*tab == Tab::Inspect));
     // A large sheet would hide the picture that the learner has just asked for.
     let set_large = is_large.setter();
-    let picture = (state.tools.every_message, state.selection.perspective.is_some());
+    let picture =
+        (state.workbench.every_message(), state.workbench.selection().perspective.is_some());
     use_effect_with(picture, move |_| set_large.set(false));
     let class = classes!("workbench", is_large.then_some("is-large"));
     translatable(html! {
@@ -118,7 +120,7 @@ fn sheet_handle(is_large: &UseStateHandle<bool>) -> Html {
 }
 
 fn close_button(page: &StateProps) -> Html {
-    let close = on_click(&page.to, Action::Page(PageAction::Workbench(false)));
+    let close = on_click(&page.to, Action::Workbench(WorkbenchAction::Open(false)));
     let onclick = close.reform(|event| {
         browser::focus_soon("main");
         event
@@ -132,7 +134,7 @@ fn close_button(page: &StateProps) -> Html {
 
 /// What the marks mean in the diagram of all messages.
 pub fn legend(state: &State) -> Html {
-    html! { <Legend show={Shared(state.show.clone())} /> }
+    html! { <Legend show={Shared(state.show().clone())} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -179,11 +181,11 @@ fn tabs(props: &StateProps, now: usize) -> Html {
         };
         let (tab, id, _) = TABS[next % TABS.len()];
         event.prevent_default();
-        to.dispatch(Action::Page(PageAction::Tab(tab)));
+        to.dispatch(Action::Workbench(WorkbenchAction::Tab(tab)));
         browser::focus(id);
     });
     let tabs = TABS.into_iter().enumerate().map(|(i, (tab, id, name))| {
-        let onclick = on_click(&props.to, Action::Page(PageAction::Tab(tab)));
+        let onclick = on_click(&props.to, Action::Workbench(WorkbenchAction::Tab(tab)));
         html! {
             <button
                 type="button"
@@ -207,8 +209,8 @@ fn tabs(props: &StateProps, now: usize) -> Html {
 
 /// The last change in words, with undo and redo.
 fn history(StateProps { state, to }: &StateProps) -> Html {
-    let report = state.tools.report.as_ref().filter(|(run, _)| *run == state.work.branch);
-    let (past, future) = (&state.editing.past, &state.editing.future);
+    let report = state.workbench.report().filter(|(run, _)| *run == state.work.branch());
+    let (past, future) = (&state.current.undo().past(), &state.current.undo().future());
     if past.is_empty() && future.is_empty() {
         return html! {};
     }
@@ -243,7 +245,7 @@ fn change_tools(page: &StateProps) -> Html {
             { faults(page) }
             { fixes(page) }
             // A task leaves the searching to the learner.
-            if state.tasks.level.is_none() {
+            if state.story.level().is_none() {
                 <section class="panel">
                     <h2>{ strings::ADVERSARY_OFFER }</h2>
                     <p class="acts">{ break_button(page) }{ opener(to, DialogKind::Sweep, strings::OPEN_SWEEP) }</p>
@@ -260,9 +262,9 @@ fn change_tools(page: &StateProps) -> Html {
 /// The tools that explain the run. The log has the room, and the others are folded below it.
 fn inspect_tools(WorkbenchProps { page, animation }: &WorkbenchProps) -> Html {
     let StateProps { state, to } = page;
-    let at_rest = (!state.playback.playing).then(|| state.clone());
-    let is_dense = state.tools.every_message;
-    let switch = on_click(to, Action::Page(PageAction::EveryMessage(!is_dense)));
+    let at_rest = (!state.playback().playing).then(|| state.clone());
+    let is_dense = state.workbench.every_message();
+    let switch = on_click(to, Action::Workbench(WorkbenchAction::EveryMessage(!is_dense)));
     html! {
         <div key="inspect">
             <SidePanels {at_rest} {animation} {to} />
@@ -273,7 +275,7 @@ fn inspect_tools(WorkbenchProps { page, animation }: &WorkbenchProps) -> Html {
                 }
             </div>
             { playback_tools(page) }
-            <Reference lesson={Shared(state.lesson.clone())} run={Shared(state.show.run.clone())} {to} />
+            <Reference lesson={Shared(state.lesson().clone())} run={Shared(state.show().run.clone())} {to} />
             // A course page's frame has no header with Help.
             if browser::is_framed() {
                 <p class="panel">{ opener(to, DialogKind::Help, strings::HELP) }</p>

@@ -3,10 +3,10 @@
 use lockscope_lesson::LessonTask;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, StoryAction, TaskAction};
-use lockscope_state::main_button::MainEffect;
-use lockscope_state::model::DialogKind;
-use lockscope_state::script::Content;
-use lockscope_state::tasks::StepStatus;
+use lockscope_state::page::DialogKind;
+use lockscope_state::story::main_button::MainEffect;
+use lockscope_state::story::script::Content;
+use lockscope_state::story::tasks::StepStatus;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -24,7 +24,7 @@ pub fn task(props: &StateProps) -> Html {
     let state = &props.state;
     let Some((_, task)) = state.task() else { return html! {} };
     let challenge = Challenge::of(state);
-    let title = challenge.as_ref().map_or(strings::level(state.tasks.level), |own| &own.name);
+    let title = challenge.as_ref().map_or(strings::level(state.story.level()), |own| &own.name);
     html! {
         <section class="task" aria-labelledby="task-title">
             <h1 id="task-title" tabindex="-1">{ isolated(title) }</h1>
@@ -33,7 +33,7 @@ pub fn task(props: &StateProps) -> Html {
             }
             { author(is_linked_run(state)) }
             { goal(state, task) }
-            if !state.workbench {
+            if !state.workbench.is_open() {
                 { means(props) }
             }
             { guidance(props, task) }
@@ -72,7 +72,7 @@ fn progress(state: &State) -> String {
         format!("{} {hint}", remark())
     } else if state.is_at_start_of_task() {
         how_to_begin(state).into()
-    } else if state.playback.playing {
+    } else if state.playback().playing {
         remark()
     } else {
         state.goal_status()
@@ -83,7 +83,7 @@ fn how_to_begin(state: &State) -> &'static str {
     if !state.task_needs(|edit| edit.setting().is_none()) {
         return strings::frame::CHANGE_A_SETTING;
     }
-    match (state.task_needs_rows(), state.head.event) {
+    match (state.task_needs_rows(), state.head().event) {
         (true, None) => strings::USE_YOUR_HAND,
         (true, Some(_)) => strings::PRESS_A_ROW,
         (false, _) => strings::PRESS_A_NAME,
@@ -94,7 +94,8 @@ fn how_to_begin(state: &State) -> &'static str {
 fn means(props: &StateProps) -> Html {
     let StateProps { state, to } = props;
     let is_solution = state.shows_solution();
-    let can_undo = !state.editing.past.is_empty() && (is_solution || !state.is_at_start_of_task());
+    let can_undo =
+        !state.current.undo().past().is_empty() && (is_solution || !state.is_at_start_of_task());
     let undo = Action::Edit(EditAction::Undo);
     let add = Action::Page(PageAction::Dialog(Some(DialogKind::Fault(None))));
     // The main button would only give the solution away, so this is the one to press.
@@ -220,7 +221,7 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
 /// The form that sends a token to the resource at the playhead, if the lesson offers it.
 pub fn by_hand(props: &StateProps) -> Html {
     let state = &props.state;
-    if !state.lesson.faults.iter().any(|f| f == "send") {
+    if !state.lesson().faults.iter().any(|f| f == "send") {
         return html! {};
     }
     let to = props.to.clone();

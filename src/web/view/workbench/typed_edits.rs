@@ -16,10 +16,10 @@ const SEEDS: u64 = 100_000;
 #[component]
 pub fn TypedEdits(props: &StateProps) -> Html {
     let (state, input) = (&props.state, use_node_ref());
-    let wrong = state.editing.wrong.as_ref();
+    let wrong = state.current.editing().wrong.as_ref();
     // Keep the typed text until the edits change. A link can also supply an invalid edit.
     let (field, unread) = (input.clone(), wrong.map(|w| w.0.clone()));
-    use_effect_with(state.edits.clone(), move |_| {
+    use_effect_with(state.edits().to_vec(), move |_| {
         if let Some(field) = field.cast::<HtmlTextAreaElement>() {
             field.set_value(unread.as_deref().unwrap_or_default());
         }
@@ -47,7 +47,7 @@ pub fn TypedEdits(props: &StateProps) -> Html {
         <details class="panel edits" id="typed-edits">
             <summary><h2>{ strings::EDITS_AS_TEXT }</h2></summary>
             <ul>
-                for edit in &state.edits {
+                for edit in state.edits() {
                     <li>
                         <code>{ isolated(edit) }</code>
                     </li>
@@ -88,7 +88,7 @@ pub fn TypedEdits(props: &StateProps) -> Html {
 }
 
 fn seed(StateProps { state, to }: &StateProps) -> Html {
-    let (now, own) = (state.lesson.scenario.seed, state.own_seed);
+    let (now, own) = (state.lesson().scenario.seed, state.current.own_seed());
     let to = to.clone();
     let set = Callback::from(move |seed| {
         to.dispatch(Action::Edit(EditAction::Seed(seed)));

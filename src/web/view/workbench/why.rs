@@ -1,9 +1,10 @@
 //! The answer to “why?”: the steps that led to an event, or what a node waits for.
 
 use lockscope_core::sim::EventId;
-use lockscope_narrate::{self as narrate, Missing, isolated};
+use lockscope_narrate as narrate;
+use lockscope_narrate::{Missing, isolated};
 use lockscope_state::action::SelectAction;
-use lockscope_state::model::Explanation;
+use lockscope_state::workbench::Explanation;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -12,7 +13,7 @@ use crate::browser::dispatch::Dispatcher;
 
 /// The answer to “why?”, shown in place of the log.
 pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
-    let run = &state.show.run;
+    let run = &state.show().run;
     let body = match asked {
         Explanation::Event(why) => {
             let steps = why.steps.iter().enumerate().map(|(index, id)| {
@@ -20,7 +21,7 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
                 let onclick = Callback::from(move |_: MouseEvent| {
                     to.dispatch(Action::Select(SelectAction::Event(event)));
                 });
-                let current = (state.selection.chosen == Some(event)).then_some("true");
+                let current = (state.workbench.selection().chosen == Some(event)).then_some("true");
                 html! {
                     <>
                         if index == 3 && why.left_out > 0 {

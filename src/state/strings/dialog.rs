@@ -1,3 +1,0 @@
-//! The text that all dialogs share.
-
-pub const CLOSE: &str = "Close";
