@@ -217,8 +217,8 @@ fn crowded() {
     let compiled = compile(&scenario, &[], &Registry::standard()).expect("the scenario is right");
     let run = Run::of(compiled.clone());
     let simulated = best(|| drop(black_box(Run::of(compiled.clone()))));
-    let layout = lockscope_diagram::Layout::default();
-    let drawn = best(|| drop(black_box(lockscope_diagram::layout(&run, &layout))));
+    let width = lockscope_diagram::FILE_WIDTH;
+    let drawn = best(|| drop(black_box(lockscope_diagram::layout(&run, width))));
     println!(
         "50 clients, 5 servers   {:>8.0} ms simulated and judged, {:.0} ms laid out, {} events",
         simulated * 1e3,

@@ -76,7 +76,7 @@ fn printed(run: &Run, format: Option<Format>) -> Report {
     let out = match format {
         Format::Json => return Report::streamed(&narrate::json(run)),
         Format::Mermaid => narrate::mermaid(run),
-        Format::Svg => diagram::svg(run, &diagram::layout(run, &diagram::Layout::default())),
+        Format::Svg => diagram::svg(run, &diagram::layout(run, diagram::FILE_WIDTH)),
         Format::StorySvg => {
             let layout =
                 diagram::StoryLayout { width: 800, height: 450, tokens: true, told: Vec::new() };

@@ -51,8 +51,8 @@ pub use paint::timeline::{TimelineSign, timeline_pauses, timeline_signs};
 pub use palette::Role;
 pub use perspective::layout_perspective;
 pub use picture::{
-    Anchor, Area, DurationSlot, Fate, GroupHeader, Knot, Lane, LaneStatus, Layout, Mark, Picture,
-    Point, Scale, Shape, Style, Words,
+    Anchor, Area, DurationSlot, FILE_WIDTH, Fate, GroupHeader, Knot, Lane, LaneStatus, Mark,
+    Picture, Point, Shape, Style, Words,
 };
 pub use scene::inbox::{email_name, is_inbox};
 pub use scene::message_words::{is_first_connect, message_words, server_command};

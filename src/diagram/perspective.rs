@@ -9,7 +9,7 @@ use lockscope_narrate as narrate;
 
 use super::layout::measures::{BARS, HEADER, name_font};
 use super::palette::Role;
-use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Scale, Shape, Style, Words};
+use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Shape, Style, Words};
 use super::scene::names::lane_order;
 use super::text_width::{SIZE, fit, width as width_of};
 
@@ -226,7 +226,7 @@ impl PerspectiveBuilder<'_> {
             room: self.width,
             height: bottom,
             header_height: HEADER,
-            scale: Scale::Page,
+
             lanes: self.lanes,
             groups: Vec::new(),
             marks: self.marks,

@@ -29,12 +29,6 @@ pub struct NodeReport {
     pub seats: Vec<usize>,
 }
 
-/// The state table of every node, in lane order.
-pub fn knows(run: &Run, world: &World<Locks>) -> Vec<NodeReport> {
-    let nodes = (0..run.names().nodes.len()).map(|lane| ProcId(lane as u16));
-    nodes.map(|node| node_report(run, world, node)).collect()
-}
-
 /// The state table of one node.
 pub fn node_report(run: &Run, world: &World<Locks>, node: ProcId) -> NodeReport {
     let narrator = Narrator::of(run);
@@ -370,7 +364,6 @@ impl Narrator<'_> {
                     format!("{} = {}", change(self.run.names(), number), hex(number))
                 }
                 Piece::Span(d) => span(*d),
-                Piece::Moment(at) => moment(*at),
             })
             .collect();
         words.join(" ")
@@ -444,9 +437,7 @@ impl Narrator<'_> {
                 (key, self.with_number(self.figure(*token), token.0))
             }
             Fact::Cell { cell, value } => (self.pieces(&[Piece::Cell(*cell)]), value.to_string()),
-            Fact::Gauge { label, value, most } => {
-                ((*label).to_string(), format!("{value} of {most}"))
-            }
+
             Fact::Ring { lock, until, .. } => {
                 (self.deadline_of(*lock), countdown(*until, world.now()))
             }
@@ -468,7 +459,6 @@ impl Narrator<'_> {
                 let left = until.since(world.now());
                 self.session_row(key, (moment(*until), left), (*span, *rounded))
             }
-            Fact::Clock { ahead_us } => clock_row(*ahead_us),
         };
         vec![row]
     }
@@ -522,9 +512,4 @@ impl Narrator<'_> {
         let up = format!("timeout {}, rounded up by at most {}", span(lasts), span(rounded));
         (key, format!("{left} ({up})"))
     }
-}
-
-fn clock_row(ahead_us: i64) -> (String, String) {
-    let way = if ahead_us < 0 { "behind" } else { "ahead" };
-    ("clock".into(), format!("{} {way}", span(Micros(ahead_us.unsigned_abs()))))
 }

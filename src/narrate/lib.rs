@@ -69,7 +69,7 @@ pub use harm::Harm;
 pub use headline::{headline, headline_at};
 pub use headline_clauses::{VERSION_RULE, removed};
 pub use holders::{holders, only_holder};
-pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, knows, line_of, node_report};
+pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, line_of, node_report};
 pub use json::json;
 pub use json_value::Json;
 pub use ledger::Ledger;

@@ -5,13 +5,14 @@ use std::rc::Rc;
 
 use lockscope_core::run::{Link, Run};
 use lockscope_core::sim::EventId;
-use lockscope_diagram::{Element, Layout, layout};
+use lockscope_diagram::{Element, layout};
 use lockscope_documents as documents;
 use lockscope_documents::{PrintedRun, WIDTH};
 use lockscope_lesson as lesson;
 use lockscope_lesson::{Lesson, anchor, misconception};
+use lockscope_site::pages;
+use lockscope_site::pages::Shell;
 use lockscope_site::pages::first_slide::first_slide;
-use lockscope_site::pages::{self, Shell};
 use lockscope_state::State;
 use lockscope_state::links::address::Route;
 
@@ -89,7 +90,7 @@ fn handout(
 ) -> Element {
     let edits: Vec<String> = edits.iter().map(|e| e.to_string()).collect();
     let run = Rc::new(Run::of(lesson.compile("base", &edits).expect("it compiles")));
-    let picture = layout(&run, &Layout { width: WIDTH, ..Layout::default() });
+    let picture = layout(&run, WIDTH);
     let (frames, left) = documents::story(lesson, &run, told, leaves);
     let scene = PrintedRun { title: "Mine".into(), run: &run, picture: &picture, frames, left };
     documents::handout(lesson, &[scene], &[Some(run.clone())])

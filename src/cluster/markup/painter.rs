@@ -65,8 +65,7 @@ pub struct Options {
     pub clocks: bool,
     /// Nothing reacts to a press, so there are no buttons.
     pub is_only_shown: bool,
-    /// Time is running.
-    pub is_moving: bool,
+
     /// Messages stand in the middle of their wire.
     pub reduced_motion: bool,
     /// The `data-stop` of the button that Tab leads to.

@@ -277,7 +277,7 @@ pub fn value(record: &Record<Locks>, event: &Event<Testimony>) -> Option<i64> {
 }
 
 /// The statement that has the content: for a consumed read, the resource's answer.
-pub(super) fn source<'r>(record: &'r Record<Locks>, note: &'r Testimony) -> &'r Testimony {
+pub fn source<'r>(record: &'r Record<Locks>, note: &'r Testimony) -> &'r Testimony {
     match note {
         Testimony::Learn(served) => note_at(record, *served).unwrap_or(note),
         _ => note,

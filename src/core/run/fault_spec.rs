@@ -50,8 +50,7 @@ type Directions = Vec<(ProcId, ProcId)>;
 pub enum EditForm {
     /// `at TIME WORD NODE`
     Node(fn(ProcId) -> Fault<Locks>),
-    /// `at TIME WORD NODE for DURATION`
-    NodeFor(fn(ProcId, Micros) -> Fault<Locks>),
+
     /// `at TIME WORD NODE +DURATION`, or with `-`. The step is in microseconds.
     NodeStep(fn(ProcId, i64) -> Fault<Locks>),
     /// `at TIME WORD NODE RATIO`
@@ -66,7 +65,7 @@ pub enum EditForm {
     MessageBy(fn(Micros) -> MessageFault),
     /// `WORD NODE>NODE#N [by DURATION]`
     MessageMaybeBy(fn(Option<Micros>) -> MessageFault),
-    /// Like `NodeFor`, but an instruction can also trigger the stop. It gets drag handles.
+    /// `at TIME WORD NODE for DURATION`. An instruction can also trigger the stop. It gets drag handles.
     Stop(Halt),
     /// Like `Node`, but an instruction can also trigger the crash.
     Crash(CrashKind),
@@ -91,7 +90,7 @@ impl EditForm {
     /// The word before the duration, if the form takes one.
     pub fn duration_word(self) -> Option<&'static str> {
         match self {
-            Self::Stop(_) | Self::NodeFor(_) | Self::LinksFor(_) => Some("for"),
+            Self::Stop(_) | Self::LinksFor(_) => Some("for"),
             Self::MessageBy(_) | Self::MessageMaybeBy(_) => Some("by"),
             _ => None,
         }
@@ -99,7 +98,7 @@ impl EditForm {
 
     /// Whether the edit is incomplete without a duration.
     pub fn needs_duration(self) -> bool {
-        matches!(self, Self::Stop(_) | Self::NodeFor(_) | Self::MessageBy(_))
+        matches!(self, Self::Stop(_) | Self::MessageBy(_))
     }
 }
 

@@ -169,13 +169,6 @@ impl Run {
         world
     }
 
-    /// The world after this event, with its clocks at a moment before the next one.
-    pub fn world_when(&self, event: EventId, at: Micros) -> World<Locks> {
-        let mut world = self.world_at(event);
-        world.look_at(at);
-        world
-    }
-
     /// Each call, `work`, `sleep` and `stop` that the clients executed, in order. The first call of
     /// this function replays the run.
     pub fn turns(&self) -> &[Turn] {

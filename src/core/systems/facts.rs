@@ -22,7 +22,6 @@ pub enum Piece {
     /// The same, followed by the hexadecimal form that real tools print.
     ChangeInFull(u64),
     Span(Micros),
-    Moment(Micros),
 }
 
 /// A displayable part of a system's state. The set is closed, so every picture can draw every
@@ -46,8 +45,7 @@ pub enum Fact {
     Mark { lock: LockId, token: Token, claimed: bool },
     /// The value of a resource's cell.
     Cell { cell: CellId, value: i64 },
-    /// A number between 0 and a maximum.
-    Gauge { label: &'static str, value: u64, most: u64 },
+
     /// A countdown in true time: the deadline and the whole duration. `until` is `None` while the
     /// clock is stopped.
     Ring { lock: LockId, until: Option<Micros>, span: Micros },
@@ -64,8 +62,7 @@ pub enum Fact {
     /// sessions. `until` is the expiry, or `None` while the clock is stopped. `span` is the session
     /// timeout. `rounded` is the most that rounding adds to the expiry.
     Session { client: ProcId, which: u16, until: Option<Micros>, span: Micros, rounded: Micros },
-    /// A clock that does not show true time, with the difference in microseconds.
-    Clock { ahead_us: i64 },
+
     /// A table with its newest rows. `earlier` counts the rows before them.
     Table { name: Rc<str>, columns: Vec<Rc<str>>, rows: Vec<TableRow>, earlier: usize },
     /// A value that a client has written to a cell, and not yet committed.

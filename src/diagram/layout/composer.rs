@@ -9,7 +9,7 @@ use super::measures::{BarOffsets, HEADER};
 use super::time_axis::axis_width;
 use crate::label_placer::LabelSpace;
 use crate::palette::Role;
-use crate::picture::{Area, Knot, Lane, Layout, Mark, Picture, Point, Scale, Shape};
+use crate::picture::{Area, Knot, Lane, Mark, Picture, Point, Shape};
 use crate::scene::Scene;
 use crate::scene::messages::slow;
 use crate::scene::model::{Leg, Stretch};
@@ -44,24 +44,20 @@ impl<'r> Composer<'r> {
     pub(super) fn new(
         run: &'r Run,
         scene: &'r Scene,
-        layout: &Layout,
+        asked: i32,
         knots: Vec<Knot>,
     ) -> Composer<'r> {
-        let asked = match layout.scale {
-            Scale::Page => layout.width,
-            Scale::Wall => layout.width * 3 / 5,
-        };
-        let tight = layout.scale == Scale::Page && asked < NARROW;
+        let tight = asked < NARROW;
         let left = axis_width(run);
         let (lanes, groups, width) = lanes(run, scene, left, asked, tight);
         let height = knots.last().map_or(HEADER, |k| k.y) + 44;
         let reaches = lanes.iter().map(|l| reach(run, l, scene)).collect();
         let picture = Picture {
             width,
-            room: layout.width,
+            room: asked,
             height,
             header_height: HEADER,
-            scale: layout.scale,
+
             lanes,
             groups,
             marks: Vec::new(),

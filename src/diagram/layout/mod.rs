@@ -28,7 +28,7 @@ use lockscope_core::sim::{Micros, sort_by_key};
 use measures::HEADER;
 use time_axis::{Frozen, knots, ticks};
 
-use super::picture::{Knot, Layout, Picture};
+use super::picture::{Knot, Picture};
 use super::scene::Scene;
 use super::scene::signs::{Sign, signs};
 
@@ -38,31 +38,31 @@ const ROUNDS: usize = 4;
 const ROOM: i32 = 14;
 
 /// Lays a run out.
-pub fn layout(run: &Run, layout: &Layout) -> Picture {
-    laid_out(run, layout, None)
+pub fn layout(run: &Run, width: i32) -> Picture {
+    laid_out(run, width, None)
 }
 
 /// Lays out a run during a drag. `map` fixes all heights up to and including the dragged edge. Only
 /// later events move.
-pub fn layout_frozen(run: &Run, layout: &Layout, map: &Frozen, edge: Micros) -> Picture {
-    laid_out(run, layout, Some((map, edge)))
+pub fn layout_frozen(run: &Run, width: i32, map: &Frozen, edge: Micros) -> Picture {
+    laid_out(run, width, Some((map, edge)))
 }
 
 /// Lays two runs out so that the same moment lies at the same height in both.
-pub fn layout_both(runs: [&Run; 2], layout: &Layout) -> [Picture; 2] {
-    let [one, other] = runs.map(|run| laid_out(run, layout, None));
+pub fn layout_both(runs: [&Run; 2], width: i32) -> [Picture; 2] {
+    let [one, other] = runs.map(|run| laid_out(run, width, None));
     let map = Frozen::both(&one, &other);
-    runs.map(|run| laid_out(run, layout, Some((&map, Micros(u64::MAX)))))
+    runs.map(|run| laid_out(run, width, Some((&map, Micros(u64::MAX)))))
 }
 
-fn laid_out(run: &Run, layout: &Layout, frozen: Option<(&Frozen, Micros)>) -> Picture {
+fn laid_out(run: &Run, width: i32, frozen: Option<(&Frozen, Micros)>) -> Picture {
     let scene = Scene::of(run);
     let signs = signs(run);
     let mut extra = vec![0; scene.moments.len()];
     let knots = |extra: &[i32]| knots(&scene, HEADER + 22, extra, frozen);
     for _ in 1..ROUNDS {
         let knots = knots(&extra);
-        let (picture, missing) = compose(run, &scene, &signs, layout, knots);
+        let (picture, missing) = compose(run, &scene, &signs, width, knots);
         if missing.is_empty() {
             return picture;
         }
@@ -73,7 +73,7 @@ fn laid_out(run: &Run, layout: &Layout, frozen: Option<(&Frozen, Micros)>) -> Pi
             }
         }
     }
-    compose(run, &scene, &signs, layout, knots(&extra)).0
+    compose(run, &scene, &signs, width, knots(&extra)).0
 }
 
 /// One layout pass. Also returns the y coordinates of the required labels that did not fit.
@@ -83,10 +83,10 @@ fn compose(
     run: &Run,
     scene: &Scene,
     signs: &[Sign],
-    layout: &Layout,
+    width: i32,
     knots: Vec<Knot>,
 ) -> (Picture, Vec<i32>) {
-    let mut composer = Composer::new(run, scene, layout, knots);
+    let mut composer = Composer::new(run, scene, width, knots);
     composer.lifelines();
     composer.overlaps();
     composer.bars();

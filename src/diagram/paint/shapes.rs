@@ -73,10 +73,7 @@ pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
             Primitive::Line { from: *from, to: *to, pen: pen(role, 15, Dash::Dashed) },
             arrow_head(*from, *to, 80, role),
         ],
-        Shape::Link { from, to, dotted } => {
-            let (tenths, dash) = if *dotted { (15, Dash::Dotted) } else { (10, Dash::Solid) };
-            vec![Primitive::Line { from: *from, to: *to, pen: pen(role, tenths, dash) }]
-        }
+
         Shape::Ballot { at, .. } => icon(shape, *at, role),
         _ => shape.icon().map_or_else(Vec::new, |(at, _)| icon(shape, at, role)),
     }

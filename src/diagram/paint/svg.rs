@@ -11,7 +11,7 @@ use super::primitives::{Element, Fill, HATCHED, defs, filled, in_hue};
 use super::story::styled;
 use crate::hue::{HUES, mark_hue};
 use crate::palette::{DARK, LIGHT, Palette, Role};
-use crate::picture::{Area, Picture, Scale};
+use crate::picture::{Area, Picture};
 use crate::text_width::width;
 
 /// Opens the style rules that apply on a dark system.
@@ -26,17 +26,13 @@ pub fn svg_in_theme(run: &Run, picture: &Picture, dark: bool) -> String {
 pub fn svg(run: &Run, picture: &Picture) -> String {
     let (legend, legend_height) = legend(run, picture, picture.width, picture.height);
     let height = picture.height + legend_height;
-    let (wide, high) = match picture.scale {
-        Scale::Page => (picture.width, height),
-        Scale::Wall => (picture.width * 5 / 3, height * 5 / 3),
-    };
+    let width = picture.width;
     let mut out = String::new();
     // Writing to a string cannot fail.
     let _ = writeln!(
         out,
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{wide}\" height=\"{high}\" \
-         viewBox=\"0 0 {} {height}\" role=\"img\" aria-labelledby=\"title desc\">",
-        picture.width
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
+         viewBox=\"0 0 {width} {height}\" role=\"img\" aria-labelledby=\"title desc\">"
     );
     let headline = narrate::headline(run);
     let _ = writeln!(out, "<title id=\"title\">{}</title>", escape(&title(run)));

@@ -19,16 +19,6 @@ use super::text_width::SIZE;
 /// The words of an event stand at most this far above or below it.
 const NEAR: i32 = 64;
 
-/// How large text and signs are.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Scale {
-    /// For a screen: the smallest text is 12 px.
-    #[default]
-    Page,
-    /// For a projector: the smallest text is 20 px.
-    Wall,
-}
-
 /// Which of the two pictures of a run this is.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Style {
@@ -52,20 +42,8 @@ impl Style {
     }
 }
 
-/// The layout options.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Layout {
-    /// The requested width in pixels. The picture grows if the lanes need more.
-    pub width: i32,
-    /// How large text and signs are.
-    pub scale: Scale,
-}
-
-impl Default for Layout {
-    fn default() -> Self {
-        Layout { width: 800, scale: Scale::Page }
-    }
-}
+/// The width of the dense diagram in a file, in pixels. A picture grows if its lanes need more.
+pub const FILE_WIDTH: i32 = 800;
 
 /// One mark of a picture.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -159,8 +137,7 @@ pub struct Picture {
     pub height: i32,
     /// The height of the header. Lifelines begin there.
     pub header_height: i32,
-    /// How large text and signs are.
-    pub scale: Scale,
+
     /// Which of the two pictures this is.
     pub style: Style,
     /// The lanes, from left to right.

@@ -117,14 +117,10 @@ pub enum Shape {
     No { at: Point },
     /// A client retries after a delay: a line across its waiting outline.
     Rung { left: i32, right: i32, y: i32 },
-    /// A countdown to a deadline. `left` is the remaining share in thousandths, or `None` while the
-    /// clock is stopped.
-    Ring { at: Point, left: Option<u16> },
+
     /// Text in the background colour on a filled plate.
     Plaque { area: Area, text: String },
-    /// A countdown to a session's expiry. `left` holds the remaining timeout and the remaining
-    /// round-up, in thousandths of the whole. `None` means that the clock is stopped.
-    Session { at: Point, left: Option<[u16; 2]> },
+
     /// A paused span: a ladder on the lifeline.
     Ladder { x: i32, top: i32, bottom: i32 },
     /// The sign at both ends of a pause.
@@ -171,8 +167,7 @@ pub enum Shape {
     Heal { at: Point },
     /// A lane that the chosen node cannot observe: a tinted area.
     Fog { area: Area },
-    /// A network link between two nodes. A dotted line only joins a lock to the resource it guards.
-    Link { from: Point, to: Point, dotted: bool },
+
     /// A node's box.
     Box { area: Area },
     /// An input from outside the diagram: a short dashed arrow to the edge of its sign.
@@ -277,7 +272,7 @@ impl Shape {
             Shape::Message { .. } if self.level_ends().is_some() => whole(6),
             Shape::Message { .. } => growing(6),
             Shape::Held { .. } | Shape::Hand { .. } => whole(6),
-            Shape::Fog { .. } | Shape::Box { .. } | Shape::Link { .. } => background(whole(7)),
+            Shape::Fog { .. } | Shape::Box { .. } => background(whole(7)),
             Shape::Plate { .. } => no_outline(whole(8)),
             Shape::Words(_) => no_outline(whole(9)),
             // Icons and small boxes lie above the arrows and below the text.
@@ -339,7 +334,7 @@ impl Shape {
                 right: at.x + TICK * ballot.counts()[2] as i32,
                 bottom: at.y + TICK,
             },
-            Shape::Link { from, to, .. } | Shape::Guide { from, to } => Area {
+            Shape::Guide { from, to } => Area {
                 left: from.x.min(to.x) - 1,
                 top: from.y.min(to.y) - 1,
                 right: from.x.max(to.x) + 1,
@@ -410,8 +405,6 @@ impl Shape {
             | Shape::ClockFace { at }
             | Shape::Held { at }
             | Shape::Hourglass { at }
-            | Shape::Ring { at, .. }
-            | Shape::Session { at, .. }
             | Shape::Torn { at }
             | Shape::Restart { at } => (at, 9),
             Shape::Accepted { at } | Shape::StaleAccepted { at } => (at, 8),

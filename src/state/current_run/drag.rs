@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use lockscope_core::run::EditNumber;
 use lockscope_core::sim::{EventId, Micros, ProcId, What};
-use lockscope_diagram::{Frozen, Point};
+use lockscope_diagram::{Frozen, Point, layout_frozen};
 use lockscope_lesson::live::LiveValue;
 
 use super::number_field::LONGEST;
-use super::shown_run::{ShownRun, picture_frozen, simulated};
+use super::shown_run::{ShownRun, simulated};
 use super::{Drag, Field, Number};
 use crate::action::{
     DragAction, PageAction, PlaybackAction, StageAction, TimingChange, WorkAction,
@@ -207,7 +207,7 @@ impl State {
         let (edge, width) = (drag.from.plus(value), self.show().picture.room);
         let show = ShownRun::of(self.lesson(), self.variant(), &edits, &self.current.written);
         let Ok(mut show) = show else { return };
-        show.picture = Rc::new(picture_frozen(&show.run, width, &drag.map, edge));
+        show.picture = Rc::new(layout_frozen(&show.run, width, &drag.map, edge));
         // The playhead stays where it was before the drag, or follows the edge beyond that.
         let head = drag.show.seen_in(&show, drag.before.head);
         let head = if head.at < edge { show.head_at(edge) } else { head };

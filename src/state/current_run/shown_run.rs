@@ -11,7 +11,7 @@ use lockscope_core::run::{self, NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World, sort, sort_by_key};
 use lockscope_core::systems::{Locks, Registry};
 use lockscope_diagram as diagram;
-use lockscope_diagram::{Frozen, Layout, Picture, StoryLayout, StoryRows, StoryView};
+use lockscope_diagram::{Picture, StoryLayout, StoryRows, StoryView};
 use lockscope_lesson::{Lesson, Predict, anchor};
 use lockscope_narrate as narrate;
 use lockscope_player as player;
@@ -301,16 +301,6 @@ impl ShownRun {
     pub fn end(&self) -> Playhead {
         Playhead { event: self.last(), at: self.run.end }
     }
-}
-
-/// Lays a run out.
-pub(crate) fn picture(run: &Run, width: i32) -> Picture {
-    diagram::layout(run, &Layout { width, ..Layout::default() })
-}
-
-/// Lays a run out with a frozen time axis, during a drag.
-pub(super) fn picture_frozen(run: &Run, width: i32, map: &Frozen, edge: Micros) -> Picture {
-    diagram::layout_frozen(run, &Layout { width, ..Layout::default() }, map, edge)
 }
 
 fn first(errors: &[run::ScenarioError], edits: &[String]) -> (usize, String) {

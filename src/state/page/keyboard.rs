@@ -155,7 +155,7 @@ fn other_perspective(state: &State) -> Option<ProcId> {
 }
 
 fn toggle(state: &State) -> Action {
-    if state.is_moving() {
+    if state.playback().playing {
         Action::Playback(PlaybackAction::Pause)
     } else if state.shows_slide() && !state.workbench.is_open() {
         Action::Story(StoryAction::GoOn)

@@ -52,7 +52,8 @@ impl State {
         // A task opens with time standing, which the learner has not asked for.
         let opens_task = self.story.level().is_some() && self.edits() == own;
         let is_invited = self.has_story() && self.is_at_slide() || opens_task;
-        let plays = self.is_moving() || player::starts_time(act, self.asked_act(), is_invited);
+        let plays =
+            self.playback().playing || player::starts_time(act, self.asked_act(), is_invited);
         self.hold_story();
         self.player().reach(head);
         self.edit(self.variant(), pressed.edits, Some(pressed.at), String::new());
@@ -250,7 +251,8 @@ impl State {
             return None;
         }
         let own = self.awaited_act().map(|(act, _)| act);
-        let story = || self.story_act().filter(|act| !self.is_moving() && self.story_does(*act));
+        let story =
+            || self.story_act().filter(|act| !self.playback().playing && self.story_does(*act));
         let (Act::Pause(node) | Act::Wake(node)) = own.or_else(story)? else { return None };
         Some(node)
     }

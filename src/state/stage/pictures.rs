@@ -206,7 +206,7 @@ impl State {
             invited: self.invited(),
             offer: self.offer(),
             clocks: self.shows_clocks(),
-            is_moving: self.playback().playing,
+
             ..Options::default()
         }
     }

@@ -31,9 +31,3 @@ pub enum ResourceOutcome {
     /// No late write arrived.
     Nothing,
 }
-
-impl ResourceOutcome {
-    /// All outcomes, in display order.
-    pub const ALL: [ResourceOutcome; 3] =
-        [ResourceOutcome::Accepted, ResourceOutcome::Rejected, ResourceOutcome::Nothing];
-}

@@ -48,11 +48,6 @@ impl State {
         matches!(self.story.pace, Pace::Travel(_))
     }
 
-    /// Whether the page will go on without a press.
-    pub fn is_moving(&self) -> bool {
-        self.playback().playing
-    }
-
     /// Whether the playhead has reached the last event.
     pub fn at_end(&self) -> bool {
         self.head().event.is_some() && self.head().event == self.show().last()
@@ -78,11 +73,6 @@ impl State {
             .filter(|line| is_over || Some(line.event.0) <= self.head().event)
             .map(|line| (line.at.map(moment).unwrap_or_default(), line.words.as_str()))
             .collect()
-    }
-
-    /// Whether a verdict is shown.
-    pub fn decided(&self) -> bool {
-        self.verdict().is_some()
     }
 
     /// Whether the shown verdict already matches the verdict on the whole run.

@@ -4,8 +4,10 @@ use std::rc::Rc;
 
 use lockscope_core::run::{Divergence, Run, RunKey};
 use lockscope_core::sim::{EventId, Micros};
-use lockscope_diagram::{self as diagram, Element, Layout, Still};
-use lockscope_narrate::{self as narrate, Count, Headline};
+use lockscope_diagram as diagram;
+use lockscope_diagram::{Element, Still};
+use lockscope_narrate as narrate;
+use lockscope_narrate::{Count, Headline};
 
 use super::{ComparedRun, Comparison};
 use crate::action::{Against, SearchAction};
@@ -113,7 +115,7 @@ impl Comparison {
     /// Both diagrams at the same scale, starting shortly before the divergence.
     pub fn pictures(&self, width: i32) -> Option<[Element; 2]> {
         let runs = self.runs()?;
-        let pictures = diagram::layout_both(runs, &Layout { width, ..Layout::default() });
+        let pictures = diagram::layout_both(runs, width);
         let from = self.divergence.map_or(Micros::ZERO, |p| p.at);
         let top = pictures.iter().map(|p| (p.y_of(from) - ABOVE).max(p.header_height)).min();
         let bottom = pictures.iter().map(|p| p.height).max();

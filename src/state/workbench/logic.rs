@@ -11,7 +11,7 @@ use lockscope_core::sim::{EventId, Local, ProcId};
 use lockscope_diagram::Picture;
 use lockscope_narrate::{self as narrate, Headline, NodeReport};
 
-use crate::current_run::shown_run::{ShownRun, picture};
+use crate::current_run::shown_run::ShownRun;
 use crate::stage::Playhead;
 
 /// The full picture, the log's sentences, the verdict's explanation, and a node's perspective.
@@ -30,7 +30,7 @@ pub struct WorkbenchLogic {
 }
 
 pub(super) const WORKBENCH_LOGIC: WorkbenchLogic = WorkbenchLogic {
-    picture,
+    picture: lockscope_diagram::layout,
     sentence: narrate::sentence_then,
     summary: ShownRun::summary,
     verdict: ShownRun::verdict,

@@ -1,8 +1,9 @@
 //! The printable hand-out. Its DOM nodes exist only while the browser prints.
 
 use lockscope_core::sim::EventId;
-use lockscope_diagram::{Layout, layout};
-use lockscope_documents::{self as documents, PrintedRun};
+use lockscope_diagram::layout;
+use lockscope_documents as documents;
+use lockscope_documents::PrintedRun;
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
@@ -20,7 +21,7 @@ pub fn handout(state: &State) -> Html {
 /// This run's beats, then its decisions after it diverges from the story.
 fn run_handout(state: &State) -> Html {
     let (lesson, show) = (state.lesson(), state.show());
-    let picture = layout(&show.run, &Layout { width: documents::WIDTH, ..Layout::default() });
+    let picture = layout(&show.run, documents::WIDTH);
     let event = |i: &usize| Some((*i, EventId(*show.beats.get(*i)?.as_ref().ok()?)));
     let told: Vec<(usize, EventId)> = show.story.iter().filter_map(event).collect();
     let leaves = show.leaves.map(|(event, _)| EventId(event));

@@ -90,7 +90,7 @@ fn a_repeated_email_is_waste_everywhere() {
 fn card_and_lane_head_say_that_a_client_gave_up() {
     let screen = Screen::lesson("lease-expiration", "calm", "drop client-a>storage#2");
     has(&screen.cards("80s"), "Gave up");
-    let lanes = layout(&screen.0.run, &Default::default()).lanes;
+    let lanes = layout(&screen.0.run, lockscope_diagram::FILE_WIDTH).lanes;
     let lane = lanes.iter().find(|lane| lane.node == ProcId(0)).unwrap();
     assert_eq!(lane.status(screen.0.run.end), "gave up");
 }

@@ -95,7 +95,7 @@ fn check(run: Run, draws: &mut Draws, looks: usize) {
         let (scene, world) = (cluster.scene(moment), world_at(run, event.at));
         scene.servers.iter().for_each(|server| check_server(server, &world, event.at));
         check_clients(&scene, run, &world);
-        let picture = cluster.picture(moment, &Options { is_moving: true, ..Options::default() });
+        let picture = cluster.picture(moment, &Options::default());
         let stops = descendants(&picture).into_iter().filter_map(|e| attribute(e, "tabindex"));
         assert_eq!(stops.filter(|index| *index == "0").count(), 1, "the cluster is one Tab stop");
         let later = cluster.tempo().after(moment.at, 16.0);

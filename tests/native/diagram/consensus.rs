@@ -4,7 +4,7 @@ use lockscope_core::judge::{ServerRole, SessionState, Testimony};
 use lockscope_core::run::{Run, compile, event};
 use lockscope_core::sim::{EventId, Micros, Set, What};
 use lockscope_core::systems::Registry;
-use lockscope_diagram::{Layout, Mark, Picture, Primitive, Shape, header, layout, paths};
+use lockscope_diagram::{Mark, Picture, Primitive, Shape, header, layout, paths};
 use lockscope_narrate as narrate;
 
 use crate::support::Case;
@@ -44,7 +44,7 @@ fn many(count: usize, servers: &str, watch: &str) -> Run {
 }
 
 fn picture(run: &Run, width: i32) -> Picture {
-    layout(run, &Layout { width, ..Layout::default() })
+    layout(run, width)
 }
 
 fn words(picture: &Picture) -> Vec<(&str, &Mark)> {
@@ -302,7 +302,7 @@ fn many_clients_are_told_by_the_place_that_their_programs_are_at() {
 fn knows(run: &Run, until: impl Fn(&Run, EventId) -> bool) -> Vec<String> {
     let events = (0..run.record.events.len() as u32).map(EventId);
     let last = events.filter(|id| until(run, *id)).last().expect("it happens");
-    let columns = narrate::knows(run, &run.world_at(last));
+    let columns = crate::support::node_reports(run, &run.world_at(last));
     let line = |(key, value): (String, String)| format!("{key} {value}");
     columns
         .into_iter()

@@ -3,7 +3,7 @@
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::{
-    Element, Layout, Picture, Still, StoryLayout, layout, layout_story, still, still_svg,
+    Element, Picture, Still, StoryLayout, layout, layout_story, still, still_svg,
 };
 use lockscope_lesson::anchor;
 
@@ -12,7 +12,7 @@ use crate::support::released;
 fn race() -> (Run, Picture) {
     let lesson = released("05-lease-expiration");
     let run = Run::of(lesson.compile("base", &[]).expect("it compiles"));
-    let picture = layout(&run, &Layout { width: 640, ..Layout::default() });
+    let picture = layout(&run, 640);
     (run, picture)
 }
 

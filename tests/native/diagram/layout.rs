@@ -5,7 +5,7 @@ use lockscope_core::run::{ClientSpec, Run, Scenario, compile};
 use lockscope_core::sim::{Micros, ProcId, Purpose, Table, keyed, up_to};
 use lockscope_core::systems::Registry;
 use lockscope_diagram::{
-    Area, Fate, Layout, Mark, Picture, Scale, Shape, header, layout, paths, svg, timeline_signs,
+    Area, FILE_WIDTH, Fate, Mark, Picture, Shape, header, layout, paths, svg, timeline_signs,
 };
 use lockscope_narrate as narrate;
 
@@ -114,7 +114,7 @@ fn random(seed: u64) -> Run {
 }
 
 fn picture(run: &Run) -> Picture {
-    layout(run, &Layout::default())
+    layout(run, FILE_WIDTH)
 }
 
 fn seeds() -> std::ops::Range<u64> {
@@ -180,9 +180,7 @@ fn no_words_lie_on_others_and_every_mark_has_a_sentence_in_the_lease_race() {
     for edits in [&[PAUSE][..], &[PAUSE, CHECK], &[]] {
         let run = race(edits);
         for width in [320, 390, 800, 1000, 1600] {
-            for scale in [Scale::Page, Scale::Wall] {
-                check(&run, &layout(&run, &Layout { width, scale }), &format!("{edits:?} {width}"));
-            }
+            check(&run, &layout(&run, width), &format!("{edits:?} {width}"));
         }
     }
 }
@@ -319,7 +317,7 @@ fn a_promise_that_was_broken_goes_on_as_an_empty_bar_until_its_holder_lets_go() 
 fn masters_stand_close_together_under_one_name() {
     let run = masters(&[], &[]);
     for (width, widest) in [(390, 480), (608, 608), (800, 800), (1280, 1280)] {
-        let picture = layout(&run, &Layout { width, ..Layout::default() });
+        let picture = layout(&run, width);
         assert!(picture.width <= widest, "{width}: {}", picture.width);
         let grouped: Vec<_> = picture.lanes.iter().filter(|l| l.grouped).collect();
         let names: Vec<&str> = grouped.iter().map(|l| l.label.as_str()).collect();
@@ -417,7 +415,7 @@ fn no_words_lie_on_others_where_masters_are_asked() {
             let run = masters(settings, edits);
             for width in [390, 608, 800, 1280] {
                 let hint = format!("{settings:?} {edits:?} {width}");
-                check(&run, &layout(&run, &Layout { width, ..Layout::default() }), &hint);
+                check(&run, &layout(&run, width), &hint);
             }
         }
     }
@@ -472,7 +470,7 @@ fn clients_whose_names_begin_alike_or_are_the_same_are_told_apart() {
         }
         let run = run(&scenario, &[]);
         for width in [360, 640, 1200] {
-            let picture = layout(&run, &Layout { width, ..Layout::default() });
+            let picture = layout(&run, width);
             let names: Vec<&str> =
                 picture.lanes.iter().skip(1).take(3).map(|l| l.label.as_str()).collect();
             assert!(names.iter().zip(shown).all(|(name, part)| name.contains(part)), "{names:?}");

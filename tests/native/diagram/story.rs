@@ -3,7 +3,7 @@
 use lockscope_core::run::{EditForm, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What};
 use lockscope_diagram::{
-    Area, Layout, Mark, Picture, Primitive, Role, Shape, StoryLayout, layout, layout_story,
+    Area, FILE_WIDTH, Mark, Picture, Primitive, Role, Shape, StoryLayout, layout, layout_story,
     question_mark,
 };
 use lockscope_lesson::anchor;
@@ -241,7 +241,7 @@ fn a_crowd_has_one_dot_for_each_wake_up() {
 fn neither_picture_says_no_harm_beside_a_double_charge() {
     let lesson = released("03-efficiency-or-correctness");
     let run = Run::of(lesson.compile("payment", &[]).expect("the variant compiles"));
-    for picture in [story(&run, SIZES[0], &[]), layout(&run, &Layout::default())] {
+    for picture in [story(&run, SIZES[0], &[]), layout(&run, FILE_WIDTH)] {
         assert!(picture.marks.iter().filter_map(text).all(|words| !words.contains("no harm")));
     }
 }

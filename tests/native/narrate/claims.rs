@@ -158,7 +158,11 @@ fn each_claim_about_waits_and_holders_agrees_with_the_servers() {
                 let copy = Case { scenario: case.scenario.clone(), edits: case.edits.clone() };
                 copy.until(&format!("{}ms", until.0 / 1_000 + 1)).run()
             };
-            let end = run.world_when(EventId(run.record.events.len() as u32 - 1), run.end);
+            let end = crate::support::world_when(
+                &run,
+                EventId(run.record.events.len() as u32 - 1),
+                run.end,
+            );
             let (evidence, verdict) =
                 (Evidence { run: &run, end, longer: &longer }, headline(&run));
             for sentence in verdict.rest.split_inclusive(". ").map(str::trim) {

@@ -152,7 +152,7 @@ fn the_columns_and_the_summary_say_who_believes_and_who_knows() {
          lock (token 42). The lock service says that Client B holds the lock (token 42). The \
          resource has seen token 42."
     );
-    let columns = narrate::knows(&run, &world);
+    let columns = crate::support::node_reports(&run, &world);
     let titles: Vec<&str> = columns.iter().map(|c| c.title.as_str()).collect();
     assert_eq!(
         titles,
@@ -325,7 +325,7 @@ fn every_moment_of_any_run_can_be_inspected() {
             let world = run.world_at(id);
             let summary = narrate::summary(&run, &world);
             assert!(reads_well(&summary), "{summary:?}");
-            let columns = narrate::knows(&run, &world);
+            let columns = crate::support::node_reports(&run, &world);
             assert_eq!(columns.len(), run.names().nodes.len());
             let cells = columns.iter().flat_map(|c| &c.lines);
             assert!(cells.into_iter().all(|l| !l.0.is_empty() && !l.1.is_empty()));

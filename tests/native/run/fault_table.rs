@@ -50,7 +50,7 @@ fn a_generic_event_gets_its_words_and_its_mark_from_its_row() {
         {
             assert!(export.contains(sentence.trim_end_matches('.')), "{sentence}\n{export}");
         }
-        let svg = diagram::svg(&run, &diagram::layout(&run, &diagram::Layout::default()));
+        let svg = diagram::svg(&run, &diagram::layout(&run, diagram::FILE_WIDTH));
         assert!(label.split(' ').all(|word| svg.contains(word)), "{label}");
 
         let text = format!("{} {}", fault.word, run.names().node(event.node).id);

@@ -1,8 +1,8 @@
 //! Tests of a single node's perspective on a run. Equal observations must render equally.
 
-use lockscope_core::run::perspective::{Observation, ObservationKind, Perspective, alike};
-use lockscope_core::run::{Run, compile};
-use lockscope_core::sim::{EventId, Local, ProcId, What};
+use lockscope_core::run::perspective::{Observation, ObservationKind, Perspective};
+use lockscope_core::run::{Run, compile, event};
+use lockscope_core::sim::{EventId, Local, MsgId, ProcId, What};
 use lockscope_core::systems::Registry;
 use lockscope_diagram::{Picture, layout_perspective};
 use lockscope_narrate as narrate;
@@ -175,4 +175,51 @@ fn every_mark_of_a_foggy_picture_lies_in_it_and_names_something_seen() {
             }
         }
     }
+}
+
+/// The length of the common prefix of two perspectives. Both the events and the local clock
+/// readings must match.
+fn alike(one: (&Run, &Perspective), other: (&Run, &Perspective)) -> usize {
+    let pairs = one.1.seen.iter().zip(&other.1.seen);
+    pairs
+        .take_while(|(a, b)| {
+            (a.local, a.others) == (b.local, b.others) && same(one.0, a, other.0, b)
+        })
+        .count()
+}
+
+fn same(one: &Run, a: &Observation, other: &Run, b: &Observation) -> bool {
+    let message = |run: &Run, id: MsgId| {
+        let info = run.record.message(id);
+        (info.from, info.to, info.body.name, info.body.request, info.body.token)
+    };
+    let alike = match (a.what, b.what) {
+        (ObservationKind::Did, ObservationKind::Did) => true,
+        (ObservationKind::Sent(a), ObservationKind::Sent(b))
+        | (ObservationKind::Got(a), ObservationKind::Got(b)) => {
+            message(one, a) == message(other, b)
+        }
+        (ObservationKind::Gone(a), ObservationKind::Gone(b)) => a == b,
+        _ => false,
+    };
+    alike && gist(one, a.event) == gist(other, b.event)
+}
+
+/// An event's content as its node sees it. Event ids are omitted because only an observer has them.
+type Gist = (&'static str, Option<ProcId>, Option<i64>, Option<u16>, [i64; 3]);
+
+fn gist(run: &Run, id: EventId) -> Gist {
+    let event = run.record.event(id);
+    // A process cannot tell a first start from a restart.
+    let kind = if matches!(event.what, What::Restart) { "start" } else { event::kind(event) };
+    let client = event::client(&run.record, event);
+    let token = event::token(&run.record, event).map(|t| t.0);
+    let lock = event::lock(&run.record, id, event).map(|l| l.0);
+    let more = match (event.note(), &event.what) {
+        (Some(note), _) => event::source(&run.record, note).details(),
+        (None, What::Work(span) | What::Sleep(span)) => [span.0 as i64, 0, 0],
+        (None, What::Handle(task) | What::End(task)) => [*task as i64, 0, 0],
+        _ => [0; 3],
+    };
+    (kind, client, token, lock, more)
 }

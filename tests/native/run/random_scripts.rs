@@ -418,7 +418,7 @@ fn words_hold(run: &Run) -> Checked {
         let again = parse_edit(&edit.to_string(), &ids);
         demand(again.as_ref() == Ok(edit), || format!("`{edit}` reads back as {again:?}"))?;
     }
-    let picture = diagram::layout(run, &diagram::Layout::default());
+    let picture = diagram::layout(run, diagram::FILE_WIDTH);
     let svg = diagram::svg(run, &picture);
     let all = [narrate::log(run), narrate::markdown(run), narrate::mermaid(run), svg];
     demand(all.iter().all(|t| !t.is_empty()), || "an export is empty".into())?;

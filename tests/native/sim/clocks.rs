@@ -342,7 +342,7 @@ fn each_process_has_a_wall_a_monotonic_and_a_boot_clock_of_its_own() {
     let shown = |at: u64| {
         let at = Micros::from_secs(at);
         let last = run.record.events.iter().rposition(|e| e.at <= at).expect("it has begun");
-        let world = run.world_when(EventId(last as u32), at);
+        let world = crate::support::world_when(&run, EventId(last as u32), at);
         let read = |p: u16, kind| world.clocks(ProcId(p)).get(kind).read(at).0 / 500_000;
         let kinds = [ClockKind::Wall, ClockKind::Mono, ClockKind::Boot];
         assert_eq!(kinds.map(|kind| read(1, kind)), [at.0 as i64 / 500_000; 3], "of the service");

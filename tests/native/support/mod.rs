@@ -305,7 +305,7 @@ pub fn count(run: &Run, what: &str) -> usize {
 /// The world after all events up to a moment.
 pub fn world_at(run: &Run, at: Micros) -> World<Locks> {
     let last = EventId(run.record.events.partition_point(|e| e.at <= at) as u32 - 1);
-    run.world_when(last, at)
+    world_when(run, last, at)
 }
 
 /// One of a seed's independent random streams. Each call returns a number from 0 to its argument.
@@ -419,7 +419,7 @@ pub fn random_edit(draws: &mut Draws) -> String {
             let instruction = draws.pick(&["acquire", "read", "write"]);
             format!("{word} {} before {instruction}#{n}", draws.pick(&NODES[..3]))
         }
-        (EditForm::Stop(_) | EditForm::Crash(_) | EditForm::Node(_) | EditForm::NodeFor(_), _) => {
+        (EditForm::Stop(_) | EditForm::Crash(_) | EditForm::Node(_), _) => {
             format!("{timed} {a}")
         }
         (EditForm::NodeStep(_), _) => format!("{timed} {a} {}{span}ms", draws.pick(&["+", "-"])),
@@ -478,4 +478,17 @@ pub fn waits(run: &Run, node: &str, at_ms: u64) -> String {
     let node = run.names().find(node).expect("the node exists");
     let missing = lockscope_narrate::waits(run, &world_at(run, Micros::from_millis(at_ms)), node);
     missing.map_or("It goes on.".into(), |missing| missing.words)
+}
+
+/// The world after this event, with its clocks at a moment before the next one.
+pub fn world_when(run: &Run, event: EventId, at: Micros) -> World<Locks> {
+    let mut world = run.world_at(event);
+    world.look_at(at);
+    world
+}
+
+/// The state table of every node, in lane order.
+pub fn node_reports(run: &Run, world: &World<Locks>) -> Vec<lockscope_narrate::NodeReport> {
+    let nodes = (0..run.names().nodes.len()).map(|lane| ProcId(lane as u16));
+    nodes.map(|node| lockscope_narrate::node_report(run, world, node)).collect()
 }

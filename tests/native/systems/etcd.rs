@@ -46,7 +46,8 @@ fn the_leader_shows_the_lease_of_each_client_in_the_queue() {
         _ => None,
     });
     assert_eq!(leases.collect::<Vec<_>>(), [0, 1].map(|client| (client, Micros::from_secs(5))));
-    let mut lines = narrate::knows(&run, &world).into_iter().flat_map(|report| report.lines);
+    let mut lines =
+        crate::support::node_reports(&run, &world).into_iter().flat_map(|report| report.lines);
     assert!(!lines.any(|(key, _)| key.contains("session")));
 }
 

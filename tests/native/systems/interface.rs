@@ -103,7 +103,7 @@ fn every_example_grants_a_lock_and_is_narrated_and_drawn() {
             assert!(run.unused_edits.is_empty(), "{}: an edit has no effect", system.name());
             check_own_events(&run);
             assert!(narrate::log(&run).contains("Client A"));
-            assert!(!diagram::layout(&run, &diagram::Layout::default()).marks.is_empty());
+            assert!(!diagram::layout(&run, diagram::FILE_WIDTH).marks.is_empty());
         }
     }
 }

@@ -58,7 +58,7 @@ fn a_partition_shows_a_window_around_its_committed_offset() {
     let (facts, messages) = (world.facts(broker), (101..109).collect());
     let window = Fact::Partition { lock: LockId(0), first: 1, messages, committed: 3 };
     assert!(facts.contains(&window), "{facts:?}");
-    let lines = narrate::knows(&run, &world).swap_remove(usize::from(broker.0)).lines;
+    let lines = crate::support::node_reports(&run, &world).swap_remove(usize::from(broker.0)).lines;
     let told: Vec<&str> = lines[1..4].iter().map(|line| line.1.as_str()).collect();
     assert_eq!(told, ["3", "103 104 105 106 107 108", "109 110 …"]);
 }

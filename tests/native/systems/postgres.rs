@@ -4,7 +4,6 @@ use lockscope_core::judge::CellId;
 use lockscope_core::run::compile;
 use lockscope_core::sim::Micros;
 use lockscope_core::systems::{Fact, Registry, TableRow};
-use lockscope_narrate as narrate;
 
 use crate::support::postgres::{assert_shows, database, deposits};
 use crate::support::{Case, Draws, count, seeds, world_at};
@@ -259,7 +258,7 @@ fn the_facts_show_what_an_open_transaction_has_written_and_locked() {
         rows[4..],
         [row([6, 1], None, a), row([7, 1], None, a), row([8, 2], a, a), row([9, 3], a, None)]
     );
-    let lines = narrate::knows(&run, &open).swap_remove(usize::from(server.0)).lines;
+    let lines = crate::support::node_reports(&run, &open).swap_remove(usize::from(server.0)).lines;
     for (key, value) in [
         ("jobs", "9 rows, 2 uncommitted"),
         ("jobs row", "id 8 · n 1"),

@@ -201,7 +201,7 @@ fn its_sentence_is_in_the_log_in_mermaid_in_explanations_and_in_its_perspective(
 #[test]
 fn its_mark_is_in_the_diagram() {
     let (run, id) = shrug();
-    let picture = diagram::layout(&run, &diagram::Layout::default());
+    let picture = diagram::layout(&run, diagram::FILE_WIDTH);
     let mut marks = picture.marks.iter().filter(|mark| mark.event == id);
     let icon = marks.find(|mark| matches!(mark.shape, diagram::Shape::Notice { .. }));
     assert_eq!(icon.map(|mark| mark.role), Some(diagram::Role::Stale));

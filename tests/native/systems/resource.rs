@@ -405,7 +405,7 @@ fn what_lies_between_check_and_write_is_shown() {
     let run = case.run();
     let admitted = run.record.events.iter().position(|e| event::kind(e) == "admit").expect("one");
     let world = run.world_at(lockscope_core::sim::EventId(admitted as u32));
-    let knows = lockscope_narrate::knows(&run, &world);
+    let knows = crate::support::node_reports(&run, &world);
     let resource = knows.last().expect("the resource stands last");
     let line = ("checked, not written".to_string(), "Client A x = 90".to_string());
     assert!(resource.lines.contains(&line), "{:?}", resource.lines);

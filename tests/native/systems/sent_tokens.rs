@@ -3,7 +3,7 @@
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Run, parse_edit};
 use lockscope_core::sim::{EventId, What};
-use lockscope_diagram::{Layout, Shape, layout};
+use lockscope_diagram::{FILE_WIDTH, Shape, layout};
 use lockscope_narrate as narrate;
 
 use crate::support::{Case, Draws, race, seeds};
@@ -39,7 +39,7 @@ fn the_resource_compares_as_its_check_says() {
 #[test]
 fn each_has_an_arrow_that_comes_from_nobody() {
     let run = judge(&[42, 41], "token");
-    let picture = layout(&run, &Layout::default());
+    let picture = layout(&run, FILE_WIDTH);
     let hands = run.record.events.iter().enumerate();
     let hands = hands.filter(|(_, e)| matches!(e.note(), Some(Testimony::Hand(..))));
     for (index, event) in hands {

@@ -44,10 +44,10 @@ fn a_card_belongs_where_its_run_says_and_each_tray_has_one() {
 fn a_card_shows_its_run_only_after_it_is_sorted() {
     // The account is the second card; a learner calls it wasteful.
     let dealt = open(FILE).after(Action::Story(StoryAction::Open(Content::Card(1))));
-    assert!(!dealt.decided());
+    assert!(dealt.verdict().is_none());
     let sorted = dealt.after(Action::Answer(AnswerAction::Sort(Class::Efficiency)));
     assert_eq!(sorted.lesson().variants[sorted.variant()].name, "account");
-    assert!(sorted.at_end() && sorted.decided() && !sorted.agrees(1));
+    assert!(sorted.at_end() && sorted.verdict().is_some() && !sorted.agrees(1));
     assert!(sorted.show().run.judgement.verdict.invariant_broken > Some(0));
     let belief = lesson::misconception("M2").expect("there is one");
     assert_eq!(sorted.stumbled(), [(belief, "Account".to_string())]);

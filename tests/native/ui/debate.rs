@@ -144,7 +144,7 @@ fn a_point_is_heard_with_its_run_on_screen() {
     let heard = told.after(Action::Debate(DebateAction::Point(k6, asleep)));
     assert_eq!((heard.slide().content, heard.story.debate().run), (Content::Point(k6), asleep));
     assert_eq!(heard.lesson().variants[heard.variant()].name, "asleep");
-    assert!(heard.decided());
+    assert!(heard.verdict().is_some());
     let words = format!("{:?}", heard.page.spoken().1);
     assert!(words.contains("K6, Martin Kleppmann: A pause while answers"), "{words}");
     // The point's figures come from the run on screen.
@@ -177,7 +177,7 @@ fn a_label_is_tried_attack_by_attack_and_comes_off_with_the_run_that_broke_it() 
     // One action shows the successful attack on the same design. The trial's result is kept.
     let shown = pinned.after(Action::Debate(DebateAction::ShowAttack(4)));
     assert_eq!(shown.lesson().variants[shown.variant()].name, "paused");
-    assert!(shown.show().run.judgement.verdict.harmed() && shown.decided());
+    assert!(shown.show().run.judgement.verdict.harmed() && shown.verdict().is_some());
     assert_eq!(shown.story.trial(), pinned.story.trial());
     // Changing the design discards the trial, so the label must be pinned again.
     let other = shown.after(Action::Edit(EditAction::Defend(0)));

@@ -75,7 +75,7 @@ fn each_press_turns_one_part_and_the_story_waits_there() {
         assert_eq!(state.main_button().label, button);
         state = pressed(&state);
         assert_eq!(slide(&state), stop);
-        assert!(!state.is_moving() && state.reading_ms().is_none(), "{stop}");
+        assert!(!state.playback().playing && state.reading_ms().is_none(), "{stop}");
         assert_eq!(
             state.shows_tokens(),
             ["mend", "rejected", "again", "story.end"].contains(&stop)
@@ -142,7 +142,7 @@ fn hurried_presses_skip_neither_the_question_nor_the_accident() {
 #[test]
 fn the_time_line_does_not_pass_a_question_and_going_back_keeps_the_words() {
     let asked = next_slide(&newest("break-it")).after(Action::Playback(PlaybackAction::End));
-    assert!(asked.open_question().is_some() && !asked.decided());
+    assert!(asked.open_question().is_some() && asked.verdict().is_none());
     let back = pressed(&asked).after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(11))));
     assert_eq!((slide(&back).as_str(), back.ringed()), ("answer.1", None));
 }
@@ -193,7 +193,7 @@ fn a_pause_with_another_outcome_replaces_the_words() {
     // With 9.5 s the verdict is the same, but the other deposit is lost.
     for length in ["3s", "9.5s"] {
         let other = with_pause(&told, length);
-        assert!(!other.shows_slide() && other.decided(), "{length}");
+        assert!(!other.shows_slide() && other.verdict().is_some(), "{length}");
         assert_eq!(other.main_button().label, "Back to 12 s");
         assert_eq!(Route::of(&pressed(&other)), Route::of(&told));
     }
@@ -239,7 +239,7 @@ fn a_linked_run_keeps_its_slide() {
     let linked = state
         .after(Action::Story(StoryAction::Open(Content::Part(part))))
         .after(Action::Story(StoryAction::Follow(starved)));
-    assert!(linked.linked_run().is_some() && linked.decided());
+    assert!(linked.linked_run().is_some() && linked.verdict().is_some());
     assert_eq!(next_slide(&linked).story.slide(), linked.story.slide() + 1);
 }
 

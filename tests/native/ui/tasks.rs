@@ -223,7 +223,7 @@ fn in_a_task_nothing_is_asked_and_the_verdict_is_not_kept_back() {
         open(RACE),
         [Action::Task(TaskAction::Level(Some(Level::Help))), Action::Playback(PlaybackAction::End)],
     );
-    assert!(state.asked().is_none() && state.at_end() && state.decided());
+    assert!(state.asked().is_none() && state.at_end() && state.verdict().is_some());
 }
 
 #[test]

@@ -168,7 +168,7 @@ fn scheduled_fault(edits: &[Edit], index: usize, names: &Names) -> Option<Fault<
     Some(match (edit.fault.form, &edit.target, &edit.argument) {
         (EditForm::Node(make), ..) => make(node),
         (EditForm::Crash(how), ..) => Fault::Crash(node, how),
-        (EditForm::NodeFor(make), ..) => make(node, edit.lasts?),
+
         (EditForm::NodeStep(make), _, EditArgument::Step(by)) => make(node, *by),
         (EditForm::NodeRate(make), _, EditArgument::Rate(rate)) => make(node, *rate),
         (EditForm::Links(make), EditTarget::Links(ways), _) => make(directions(ways)),

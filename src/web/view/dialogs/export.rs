@@ -117,9 +117,5 @@ fn json(state: &State) -> String {
 /// The full picture in the page's colours. The story's picture leaves messages out.
 fn picture(state: &State) -> String {
     let run = &state.show().run;
-    diagram::svg_in_theme(
-        run,
-        &diagram::layout(run, &diagram::Layout::default()),
-        browser::is_dark(),
-    )
+    diagram::svg_in_theme(run, &diagram::layout(run, diagram::FILE_WIDTH), browser::is_dark())
 }

@@ -140,7 +140,7 @@ pub fn share_button(class: &'static str, props: &StateProps) -> Html {
 fn main_button(props: &StateProps) -> Html {
     let state = &props.state;
     let pressed = props.clone();
-    let decides = state.slide().stops && !state.is_moving();
+    let decides = state.slide().stops && !state.playback().playing;
     let slide = state.story.slide();
     let on_press = Callback::from(move |event: MouseEvent| match event.detail() {
         0 => press_main(&pressed),
@@ -157,7 +157,7 @@ fn main_button(props: &StateProps) -> Html {
     let is_way_out = (state.asked().is_some() || is_unsorted) && !state.page.is_presenting()
         || state.has_goal() && !state.deed_is_done()
         || button.effect == MainEffect::Do(Action::Task(TaskAction::Solve));
-    let label = (!state.is_moving()).then_some(button.label);
+    let label = (!state.playback().playing).then_some(button.label);
     let on_skip = state.skip_action().map(|action| on_click(&props.to, action));
     frame::MainButton { label, is_way_out, on_press, on_skip }.view()
 }

@@ -53,11 +53,7 @@ impl Context for Executor<'_> {
                     rows.push(self.project(list, &[])?);
                 }
             }
-            Query::Project(source, list) => {
-                for row in self.query(source)? {
-                    rows.push(self.project(list, &row)?);
-                }
-            }
+
             Query::Insert(table, source, on_conflict) => {
                 for row in self.query(source)? {
                     rows.extend(self.insert(*table, row, on_conflict.as_ref())?);

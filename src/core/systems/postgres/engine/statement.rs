@@ -167,8 +167,7 @@ pub struct OnConflict {
 pub enum Query {
     /// `VALUES`, or a `SELECT` without a table.
     Values(Vec<Vec<Expr>>),
-    /// A select list or `RETURNING`, over the rows of another query.
-    Project(Rc<Query>, Vec<Expr>),
+
     /// `SELECT`, `UPDATE` or `DELETE`.
     Scan(Scan),
     /// Inserts the rows of another query, which supplies every column.
