@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 /// A command's output and exit code.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -60,6 +60,14 @@ pub enum Format {
 pub(crate) fn json_text(value: &impl Serialize) -> String {
     // This cannot fail: an output holds only text and numbers under string keys.
     serde_json::to_string_pretty(value).unwrap_or_default() + "\n"
+}
+
+/// Writes pairs as a JSON object in their order. A map would sort them.
+pub(crate) fn in_order<S: Serializer>(
+    pairs: &[(&str, impl Serialize)],
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(pairs.iter().map(|(key, value)| (key, value)))
 }
 
 /// Prints to standard output. A broken pipe is not an error.

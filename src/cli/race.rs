@@ -6,11 +6,11 @@ use lockscope_core::sim::instead;
 use lockscope_documents::RaceSheet;
 use lockscope_documents::scoreboard::{self, COLUMNS, SEARCHES};
 use lockscope_lesson::{Race, RaceSearch, SkippedFault, Standing, Standings};
-use lockscope_narrate::Json;
+
 use serde::Serialize;
 
 use super::lesson_args::{seeded, whole_number};
-use super::output::{Format, Report, clean, json_text};
+use super::output::{Format, Report, clean, in_order, json_text};
 
 /// Apply the same faults to each design of a lesson's race, and print a scoreboard.
 #[derive(clap::Args)]
@@ -117,7 +117,8 @@ struct DesignJson<'r> {
     finish: &'r str,
     value: i64,
     /// A key for each of [`COLUMNS`], in their order.
-    figures: Json,
+    #[serde(serialize_with = "in_order")]
+    figures: Vec<(&'static str, Option<u64>)>,
     stalled: u64,
     skipped: &'r [SkippedFault],
     pauses: HarmCount,
@@ -148,7 +149,7 @@ fn design<'r>(entry: &'r Standing, counts: &HarmCounts) -> DesignJson<'r> {
         title: &entry.title,
         finish: scoreboard::finish_word(entry.finish),
         value: entry.value,
-        figures: Json::object(COLUMNS.iter().map(|c| (c.key, Some((c.value)(&entry.run).into())))),
+        figures: COLUMNS.iter().map(|c| (c.key, (c.value)(&entry.run))).collect(),
         stalled: entry.run.judgement.verdict.stalled,
         skipped: &entry.skipped,
         pauses: counts.pauses,

@@ -22,7 +22,7 @@ mod headline_clauses;
 mod holders;
 mod inspector;
 mod json;
-mod json_value;
+
 mod ledger;
 mod markdown;
 mod mermaid;
@@ -71,7 +71,7 @@ pub use headline_clauses::{VERSION_RULE, removed};
 pub use holders::{holders, only_holder};
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, line_of, node_report};
 pub use json::json;
-pub use json_value::Json;
+
 pub use ledger::Ledger;
 pub use markdown::markdown;
 pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};

@@ -2,7 +2,6 @@
 
 use lockscope_sweep::{ONE, Results, Unit};
 
-use crate::Json;
 use crate::csv::quoted_csv_field;
 
 /// The names of a row's cells. Times are in seconds, and shares are from 0 to 1.
@@ -79,7 +78,7 @@ pub fn sweep_json(results: &Results) -> String {
     // `serde_json` has no layout with one row a line, and would print 0.000001 as `1e-6`.
     let field = |(name, cell): (&str, &Cell<'_>)| match cell {
         Cell::Number(number) => format!("\"{name}\": {number}"),
-        Cell::Text(text) => format!("\"{name}\": {}", Json::from(*text)),
+        Cell::Text(text) => format!("\"{name}\": {}", serde_json::Value::from(*text)),
     };
     let object = |row: &Vec<Cell<'_>>| {
         format!(
@@ -88,13 +87,12 @@ pub fn sweep_json(results: &Results) -> String {
         )
     };
     let rows: Vec<String> = rows(results).iter().map(object).collect();
-    let (plan, rows) = (plan_json(results).indented(1), rows.join(","));
+    let (plan, rows) = (plan_json(results).replace('\n', "\n  "), rows.join(","));
     format!("{{\n  \"schema\": 1,\n  \"plan\": {plan},\n  \"rows\": [{rows}\n  ]\n}}\n")
 }
 
 /// The plan, in the form that its `Deserialize` reads.
-pub fn plan_json(results: &Results) -> Json {
+pub fn plan_json(results: &Results) -> String {
     // This cannot fail: a plan holds only text and whole numbers under string keys.
-    let text = serde_json::to_string(&results.plan).unwrap_or_default();
-    Json::parse(&text).unwrap_or(Json::Null)
+    serde_json::to_string_pretty(&results.plan).unwrap_or_default()
 }

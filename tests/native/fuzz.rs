@@ -15,7 +15,7 @@ use lockscope_core::sim::Micros;
 use lockscope_core::systems::Registry;
 use lockscope_lesson as lesson;
 use lockscope_lesson::{Assertion, Lesson};
-use lockscope_narrate::Json;
+
 use lockscope_state::action::{EditAction, PlaybackAction, WorkAction};
 use lockscope_state::links::address::Route;
 use lockscope_state::saved_work::format as saved_format;
@@ -471,7 +471,7 @@ fn packed_lessons_open_or_are_refused() {
     let samples: Vec<String> = all_lessons().iter().map(lesson::pack).collect();
     fuzz(250, |draws| {
         let text = mutated(draws, &samples);
-        let _ = Json::parse(&text).map(|json| json.to_string());
+
         if let Ok(lesson) = lesson::unpack(&text) {
             drop(State::open(lesson, &Default::default()));
         }
@@ -543,9 +543,7 @@ fn files_of_branches_come_in_or_are_refused_and_what_came_in_can_be_written() {
         state.after(Action::Work(WorkAction::Rename(state.work.branch(), "mine é".into())));
     let kept = [open(), renamed.clone(), renamed.after(Action::Edit(EditAction::Undo))]
         .map(|s| s.to_keep(1));
-    let text = |kept: &SavedWork| {
-        saved_format::write([(lesson.id.as_str(), kept)].into_iter()).to_string()
-    };
+    let text = |kept: &SavedWork| saved_format::write([(lesson.id.as_str(), kept)].into_iter());
     let samples: Vec<String> = kept.iter().map(text).collect();
     fuzz(600, |draws| {
         let (file, browser) = (mutated(draws, &samples), Browser::default());

@@ -200,7 +200,7 @@ fn in_full(lesson: &Value) -> Value {
 }
 
 fn assert_written_again(work: &str, id: &str, kept: &SavedWork) {
-    let again = saved_format::write([(id, kept)].into_iter()).to_string();
+    let again = saved_format::write([(id, kept)].into_iter());
     let was = in_full(&json(work)["lessons"][id]);
     let now = in_full(&json(&again)["lessons"][id]);
     assert_eq!(lost(&was, &now, id), Vec::<String>::new());

@@ -8,13 +8,13 @@ use lockscope_core::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoa
 use lockscope_core::systems::{Check, Registry};
 use lockscope_lesson::Lesson;
 use lockscope_narrate as narrate;
-use lockscope_narrate::Json;
+
 use lockscope_site::parallel;
 use serde::Serialize;
 
 use super::options::{SearchOptions, replay};
 use super::outage;
-use crate::output::{Format, Report, clean, json_text};
+use crate::output::{Format, Report, clean, in_order, json_text};
 use crate::progress::Progress;
 
 /// The search budget. It exceeds [`MOST_WORK`] because no page has to wait for the result.
@@ -136,7 +136,8 @@ struct CheckJson<'s> {
     found: usize,
     harmful: usize,
     /// A key for each of [`Verdict::HARMS`], in their order.
-    kinds: Json,
+    #[serde(serialize_with = "in_order")]
+    kinds: Vec<(&'static str, usize)>,
     first: Option<Replay>,
     without_pause: Option<WithoutPauseJson>,
 }
@@ -196,7 +197,7 @@ fn check<'s>(
         own: index == search.own,
         found: row.met,
         harmful: row.harmful,
-        kinds: Json::object(kinds.map(|(key, count)| (key, Some(Json::Number(count as u64))))),
+        kinds: kinds.collect(),
         first: row.first_met.map(|first| run(search.edits(first, index))),
         without_pause,
     }

@@ -3,9 +3,9 @@
 use std::fmt;
 
 use lockscope_lesson::Level;
-use lockscope_narrate::Json;
 use serde::de::{DeserializeOwned, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::Value;
 use serde_path_to_error::Segment;
 
 use crate::story::answer::ResourceOutcome;
@@ -15,6 +15,9 @@ pub(crate) struct Document {
     #[serde(rename = "lockscope")]
     pub version: u64,
     pub lessons: Lessons,
+    /// What only the work file has. `work_file` reads it.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    pub stored: Option<Value>,
 }
 
 // Writing cannot fail: a document holds only text and numbers under string keys.
@@ -150,7 +153,7 @@ pub(crate) struct Branch {
 }
 
 /// The number of a list of edits, or in version 1 the edits themselves.
-pub(crate) type Edits = Json;
+pub(crate) type Edits = Value;
 
 /// An answer. `sure` and `why` count only beside `answer`.
 #[derive(Serialize, Deserialize)]
@@ -228,7 +231,7 @@ impl<T: Serialize> Serialize for Unchecked<T> {
 impl<'de, T: DeserializeOwned> Deserialize<'de> for Unchecked<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Unchecked<T>, D::Error> {
         // A second parser reads the value, because an error would stop the first.
-        let text = serde_json::to_string(&Json::deserialize(deserializer)?).unwrap_or_default();
+        let text = serde_json::to_string(&Value::deserialize(deserializer)?).unwrap_or_default();
         let read = serde_json::from_str(&text);
         Ok(Unchecked(read.map_err(|error| expected(&error))))
     }

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::{Branch, Branches, RunKey, tidy};
 use lockscope_core::sim::{Micros, Table};
-use lockscope_narrate::Json;
+use serde_json::Value;
 
 use super::document as saved;
 use super::document::{Document, Edits, Id, Lessons, Small, Unchecked, WHOLE, Whole, Work, wrong};
@@ -29,8 +29,8 @@ const VERSION: u64 = 3;
 const VERSION_WITHOUT_EDITIONS: u64 = 2;
 
 /// Serialises saved work by its [`SavedKey`].
-pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork)>) -> Json {
-    Json::parse(&document(lessons).line()).unwrap_or(Json::Null)
+pub fn write<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork)>) -> String {
+    document(lessons).line()
 }
 
 /// The document that holds this work.
@@ -40,7 +40,7 @@ pub(crate) fn document<'k>(lessons: impl Iterator<Item = (&'k str, &'k SavedWork
     let version =
         if lessons.iter().all(|l| is_id(l.0)) { VERSION_WITHOUT_EDITIONS } else { VERSION };
     let lessons = lessons.into_iter().map(|(key, kept)| (key.into(), written(kept))).collect();
-    Document { version, lessons: Lessons(lessons) }
+    Document { version, lessons: Lessons(lessons), stored: None }
 }
 
 /// A lesson's edit lists, with shared prefixes. Each list is an earlier list plus one edit. An undo
@@ -166,7 +166,7 @@ fn written_answer(answer: &SavedAnswer) -> saved::Answer {
 /// Names the location where the text matches no supported version, and the value expected there.
 pub fn read(text: &str) -> Result<Vec<(String, SavedWork)>, String> {
     check_outline(text)?;
-    let Document { version, lessons } = Document::parse(text)?;
+    let Document { version, lessons, .. } = Document::parse(text)?;
     let mut all = Vec::new();
     for (id, work) in lessons.0 {
         let mut kept = kept(&work, &format!("lessons.{id}"))?;
@@ -183,17 +183,25 @@ pub fn read(text: &str) -> Result<Vec<(String, SavedWork)>, String> {
 /// Checks syntax, version and keys. A newer version or a foreign file may have any shape, and an
 /// error about one of its details would hide the cause.
 fn check_outline(text: &str) -> Result<(), String> {
-    let json = Json::parse(text).map_err(|why| format!("it is not valid JSON, {why}"))?;
-    match json.get("lockscope") {
-        Some(Json::Number(1..=VERSION)) => {}
-        Some(Json::Number(other)) => {
+    let json: Value = serde_json::from_str(text).map_err(|error| {
+        // Learners read this about a file that was cut off, and `serde_json` says "EOF".
+        let (line, column) = (error.line(), error.column());
+        let cut_off = format!("it ends too early at line {line} column {column}");
+        format!(
+            "it is not valid JSON, {}",
+            if error.is_eof() { cut_off } else { error.to_string() }
+        )
+    })?;
+    match json["lockscope"].as_u64() {
+        Some(1..=VERSION) => {}
+        Some(other) => {
             return Err(format!(
                 "`lockscope`: it has version {other}, but this page reads {VERSION}"
             ));
         }
-        _ => return Err(wrong("lockscope", "a version, such as 1")),
+        None => return Err(wrong("lockscope", "a version, such as 1")),
     }
-    let Some(Json::Object(lessons)) = json.get("lessons") else {
+    let Some(lessons) = json["lessons"].as_object() else {
         return Err(wrong("lessons", "lessons by their ids"));
     };
     for (id, work) in lessons {
@@ -201,7 +209,7 @@ fn check_outline(text: &str) -> Result<(), String> {
             let id: String = id.chars().filter(|c| !c.is_control()).take(60).collect();
             return Err(format!("`lessons`: “{id}” is not a lesson id"));
         }
-        if !matches!(work, Json::Object(_)) {
+        if !work.is_object() {
             return Err(wrong(&format!("lessons.{id}"), "a lesson’s saved work"));
         }
     }
@@ -259,16 +267,14 @@ fn branch(saved: &saved::Branch, work: &Work, path: &str) -> Result<Branch, Stri
 
 /// The edits of the run at `path`.
 fn edits(saved: &Edits, work: &Work, path: &str) -> Result<Vec<String>, String> {
-    let edits = match saved {
-        Json::List(texts) => {
-            return each(texts, path, "edits", |text, path| match text {
-                Json::Text(text) => Ok(text.clone()),
-                _ => Err(wrong(path, "a text")),
-            });
-        }
-        Json::Number(list) => Whole::try_from(*list).and_then(|list| shared_edits(list, work)),
-        _ => Err(WHOLE),
-    };
+    if let Some(texts) = saved.as_array() {
+        let text = |text: &Value, path: &str| {
+            text.as_str().map(String::from).ok_or_else(|| wrong(path, "a text"))
+        };
+        return each(texts, path, "edits", text);
+    }
+    let list = saved.as_u64().ok_or(WHOLE).and_then(Whole::try_from);
+    let edits = list.and_then(|list| shared_edits(list, work));
     edits.map_err(|expected| wrong(&format!("{path}.edits"), expected))
 }
 

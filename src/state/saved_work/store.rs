@@ -6,6 +6,7 @@
 use lockscope_core::run::Branches;
 use lockscope_core::sim::sort_by_key;
 
+use super::document::Document;
 use super::format as saved_format;
 use super::key::{Origin, SavedKey};
 use super::lesson_work::SavedWork;
@@ -130,7 +131,7 @@ impl StoredLesson {
         if let Err(why) = self.hear(storage) {
             return StorageStatus::Foreign(why);
         }
-        let text = saved_format::document([(self.id.as_str(), &self.kept)].into_iter()).line();
+        let text = saved_format::write([(self.id.as_str(), &self.kept)].into_iter());
         self.ahead = !storage.set(&self.name(), &text);
         if self.ahead {
             return StorageStatus::NoMore;
@@ -248,6 +249,10 @@ impl SavedStore {
 
     /// Serialises the work in all lessons for export.
     pub fn file(&mut self, storage: &dyn TextStorage) -> String {
+        self.document(storage).file()
+    }
+
+    pub(super) fn document(&mut self, storage: &dyn TextStorage) -> Document {
         for name in storage.names() {
             if let Some(id) = name.strip_prefix(KEY) {
                 self.hear(storage, id);
@@ -256,7 +261,7 @@ impl SavedStore {
         self.save(storage);
         let all: Vec<_> = self.lessons.iter().map(|l| (l.id.as_str(), l.kept.for_file())).collect();
         let made = all.iter().filter(|l| l.1 != SavedWork::default()).map(|l| (l.0, &l.1));
-        saved_format::document(made).file()
+        saved_format::document(made)
     }
 
     /// Imports a file. Parses the whole file before changing anything. Restores branches that were

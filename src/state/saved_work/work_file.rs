@@ -6,9 +6,9 @@
 use lockscope_core::sim::Table;
 use lockscope_lesson::input;
 use lockscope_lesson::sandbox::SANDBOX;
-use lockscope_narrate::Json;
+use serde_json::Value;
 
-use super::document::wrong;
+use super::document::{Document, wrong};
 use super::store::{Imported, SavedStore, TextStorage};
 use super::versions::Versions;
 use crate::strings::work_file as strings;
@@ -59,7 +59,7 @@ impl Kind {
     fn can_read(self, text: &str) -> bool {
         match self {
             Kind::Note | Kind::Draft => true,
-            Kind::Reviews => matches!(Json::parse(text), Ok(Json::Object(_))),
+            Kind::Reviews => matches!(serde_json::from_str(text), Ok(Value::Object(_))),
             Kind::ChangeTime => text.parse::<u64>().is_ok(),
             Kind::Versions => Versions::read(text).is_some(),
             Kind::Conflicts => !conflicts(text).is_empty(),
@@ -96,11 +96,8 @@ fn entries_of(storage: &dyn TextStorage) -> Entries {
 
 /// The file's text.
 pub fn write(store: &mut SavedStore, storage: &dyn TextStorage) -> String {
-    let runs = store.file(storage);
-    let Ok(Json::Object(mut fields)) = Json::parse(&runs) else { return runs };
-    let entries = entries_of(storage).into_iter().map(|(key, text)| (key, Json::Text(text)));
-    fields.push((FIELD.into(), Json::Object(entries.collect())));
-    serde_json::to_string_pretty(&Json::Object(fields)).unwrap_or(runs) + "\n"
+    let runs = store.document(storage);
+    Document { stored: Some(entries_of(storage).into_iter().collect()), ..runs }.file()
 }
 
 /// Adds a file's work to the browser's.
@@ -136,10 +133,11 @@ pub fn open(
 /// The entries of a file's field `stored`, after checking each. `SavedStore::load` reports a
 /// file that is no JSON.
 fn read_entries(file: &[u8]) -> Result<Entries, String> {
-    let document = Json::parse(input::without_marks(&String::from_utf8_lossy(file))).ok();
+    let text = String::from_utf8_lossy(file);
+    let document: Option<Value> = serde_json::from_str(input::without_marks(&text)).ok();
     let fields = match document.as_ref().and_then(|document| document.get(FIELD)) {
         None => return Ok(Entries::new()),
-        Some(Json::Object(fields)) => fields,
+        Some(Value::Object(fields)) => fields,
         Some(_) => return Err(wrong(FIELD, "texts by their keys")),
     };
     let mut entries = Entries::new();
@@ -147,7 +145,7 @@ fn read_entries(file: &[u8]) -> Result<Entries, String> {
         match (Kind::of(key), value) {
             // A later release may carry more.
             (None, _) => {}
-            (Some(kind), Json::Text(text)) if kind.can_read(text) => {
+            (Some(kind), Value::String(text)) if kind.can_read(text) => {
                 _ = entries.insert(key.clone(), text.clone())
             }
             _ => {
@@ -244,23 +242,18 @@ fn changed_ms(entries: &Entries, name: &str) -> u64 {
 /// Merges two JSON objects of interview dates. For each question, the later answer wins. Earlier
 /// releases did not note the time of an answer. The day on which it is due then stands in.
 fn later_reviews(present: &str, theirs: &str) -> String {
-    let (Ok(Json::Object(mut reviews)), Ok(Json::Object(more))) =
-        (Json::parse(present), Json::parse(theirs))
+    let (Ok(Value::Object(mut reviews)), Ok(Value::Object(more))) =
+        (serde_json::from_str(present), serde_json::from_str(theirs))
     else {
         return present.into();
     };
-    let dates = |review: &Json| {
-        ["answered", "due"].map(|field| match review.get(field) {
-            Some(Json::Text(date)) => date.clone(),
-            _ => String::new(),
-        })
-    };
+    fn dates(review: &Value) -> [&str; 2] {
+        ["answered", "due"].map(|field| review[field].as_str().unwrap_or_default())
+    }
     for (question, review) in more {
-        match reviews.iter_mut().find(|(known, _)| *known == question) {
-            Some((_, kept)) if dates(kept) < dates(&review) => *kept = review,
-            Some(_) => {}
-            None => reviews.push((question, review)),
+        if reviews.get(&question).is_none_or(|kept| dates(kept) < dates(&review)) {
+            reviews.insert(question, review);
         }
     }
-    serde_json::to_string(&Json::Object(reviews)).unwrap_or_default()
+    Value::Object(reviews).to_string()
 }

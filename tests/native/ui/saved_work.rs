@@ -610,7 +610,7 @@ fn a_file_that_takes_the_place_of_old_branches_says_how_many() {
     };
     let (mut store, browser) = (SavedStore::default(), Browser::default());
     store.keep(&browser, "herd", &fill(0));
-    let file = saved_format::write([("herd", &fill(1_000))].into_iter()).to_string();
+    let file = saved_format::write([("herd", &fill(1_000))].into_iter());
     let came = store.load(&browser, file.as_bytes()).expect("it can be read");
     assert_eq!(found(&browser, "herd").branches.unnamed(), MOST_UNNAMED);
     assert_eq!(came[0].gone, 2 * (MOST_UNNAMED - 10) - MOST_UNNAMED, "{came:?}");
