@@ -168,8 +168,11 @@ mod conformance {
     mod zookeeper;
 }
 mod ui {
+    mod address;
+    mod announcer;
     mod branches;
     mod cards;
+    mod client_letters;
     mod debate;
     mod designs;
     mod drag;
@@ -181,6 +184,7 @@ mod ui {
     mod page;
     mod sandbox;
     mod saved_work;
+    mod settings;
     mod stage;
     mod story;
     pub mod support;
