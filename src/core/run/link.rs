@@ -10,7 +10,7 @@
 //! A hand-written link has no `v` and carries its edits as text:
 //! `?edits=at+3s+pause+client-a+for+12s;…`.
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use super::edit_codec::{mark, shorten};
 use super::fnv::Fnv;
@@ -329,25 +329,9 @@ pub fn encode(text: &str) -> String {
 }
 
 /// The inverse of `encode`. Malformed escapes stay unchanged, so that the next parser can report
-/// them. `percent_decode` would read some hand-written links differently: here, `%+5` means `%05`.
+/// them.
 pub fn decode(text: &str) -> String {
-    let bytes = text.as_bytes();
-    let mut out = Vec::new();
-    let mut place = 0;
-    while let Some(byte) = bytes.get(place) {
-        let hex = (*byte == b'%').then(|| text.get(place + 1..place + 3)).flatten();
-        match hex.and_then(|h| u8::from_str_radix(h, 16).ok()) {
-            Some(decoded) => {
-                out.push(decoded);
-                place += 3;
-            }
-            None => {
-                out.push(if *byte == b'+' { b' ' } else { *byte });
-                place += 1;
-            }
-        }
-    }
-    String::from_utf8_lossy(&out).into_owned()
+    percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]
@@ -355,6 +339,11 @@ mod tests {
     use super::{Integrity, Link, ParsedLink, RULES, VERSION, decode, encode, run_mark};
     use crate::run::lengthen;
     use crate::sim::Micros;
+
+    #[test]
+    fn a_percent_sign_before_a_space_is_no_escape() {
+        assert_eq!(decode("50%+for+%2B1s%"), "50% for +1s%");
+    }
 
     fn link() -> Link {
         Link {
