@@ -51,7 +51,9 @@ fn assert_result_comes_first(show: &ShownRun, place: &str) {
 
 #[test]
 fn every_variant_has_a_verdict_of_at_most_six_words() {
-    for lesson in lessons().into_iter().chain(cases()) {
+    for mut lesson in lessons().into_iter().chain(cases()) {
+        // The limit is for the narrator's words. An author's name for a rule may be longer.
+        lesson.story_terms = Default::default();
         for (index, variant) in lesson.variants.iter().enumerate() {
             let show =
                 ShownRun::of(&lesson, index, &own_edits(&lesson, index), &[]).expect("it runs");
