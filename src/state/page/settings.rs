@@ -1,12 +1,12 @@
 //! The learner's settings, which the browser remembers as one line of text.
 //!
-//! To add one, define it here and list it in [`ALL`]. The settings dialog then offers it, the browser
+//! To add one, define it here and list it in [`ALL`]. The help dialog then offers it, the browser
 //! stores it, and the root element gets the attribute `data-KEY` for the style sheets.
 
 /// The format version. The parser ignores lines of other versions.
 const VERSION: &str = "1";
 
-/// Something that the learner can choose in the settings dialog.
+/// Something that the learner can choose under *Settings* in the help dialog.
 #[derive(Debug)]
 pub struct Setting {
     /// Its name in the stored line, without spaces.

@@ -87,8 +87,8 @@ fn files_between_three_browsers_lose_no_text_and_a_second_opening_adds_nothing()
 #[test]
 fn the_later_answer_keeps_its_date_and_the_settings_stay_behind() {
     let (old, new) = (
-        r#"{"streak":3,"due":"2030-02-01"}"#,
-        r#"{"streak":0,"due":"2030-01-20","answered":"2030-01-19"}"#,
+        r#"{"due":"2030-02-01","streak":3}"#,
+        r#"{"answered":"2030-01-19","due":"2030-01-20","streak":0}"#,
     );
     let here = Browser::with(&[("interview", &format!(r#"{{"a":{old},"b":{new}}}"#))]);
     let there = Browser::with(&[

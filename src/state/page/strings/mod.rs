@@ -112,7 +112,7 @@ pub fn lesson(id: &str) -> String {
     format!("The lesson “{id}”")
 }
 
-// Texts for the settings dialog.
+// Texts for the settings in the help dialog.
 
 pub const SETTINGS: &str = "Settings";
 
