@@ -209,8 +209,9 @@ fn snippets() -> Finding {
     }
 }
 
+/// Also shows that the library compiles for WebAssembly. The command line has a server, and does not.
 fn clippy_wasm() -> Result<(), String> {
-    let more = [wasm::CHUNKS, "--lib", "--", "-D", "warnings"];
+    let more = [wasm::CHUNKS, "--lib", "--exclude=lockscope-cli", "--", "-D", "warnings"];
     run(cargo().arg("clippy").args(wasm::dev_selection()).args(more))
 }
 
