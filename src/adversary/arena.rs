@@ -207,7 +207,14 @@ impl Arena {
         // In these cases a longer run would change nothing, or could meet a goal without any fault.
         let is_over = world.is_dry() || world.unfinished().is_empty() || !self.gives_overtime;
         let stall_lasts = || is_over || self.stalls_past_the_leases(&strikes, world.plan().until);
-        self.goals.hit(&self.compiled, (&world, referee), &strikes, stall_lasts)
+        let on_open = || self.work.update(|work| work + Work { undecided: 1, ..Work::default() });
+        self.goals.hit(
+            &self.compiled,
+            (&world, referee),
+            &strikes,
+            stall_lasts,
+            (self.first_watched, on_open),
+        )
     }
 
     /// Continues the run past `end`, one TTL at a time, and returns whether a client is stalled

@@ -159,7 +159,7 @@ fn has_abandoned_write(events: &[Event<Testimony>]) -> bool {
     let (mut unanswered, mut ended) = (Set::new(), Set::new());
     events.iter().any(|event| {
         match event.note() {
-            Some(Testimony::Told(section, outcome)) if outcome.unknown() => {
+            Some(Testimony::Told(section, outcome, _)) if outcome.unknown() => {
                 unanswered.insert(*section)
             }
             Some(Testimony::Free(grant, _)) => ended.insert(*grant),

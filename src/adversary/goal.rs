@@ -152,20 +152,36 @@ impl Goals {
             acquisitions: 0,
             has_met_limit: false,
             is_cut_short: false,
+            has_failed: false,
         }
+    }
+
+    /// Whether one of the first conditions asks what this run leaves open.
+    fn is_left_open(&self, judgement: &Judgement, conditions: usize) -> bool {
+        let is_used = |place| self.conditions[..conditions].iter().any(|one| uses(one, place));
+        self.variables.iter().filter(|variable| is_used(variable.0)).any(|(_, name, _)| {
+            match NamedGoal::of(name) {
+                Some(NamedGoal::Harm | NamedGoal::Corruption | NamedGoal::Missed) => {
+                    !judgement.decides_harm()
+                }
+                Some(NamedGoal::Stall) => !judgement.decides_progress(),
+                _ => false,
+            }
+        })
     }
 
     /// The first condition that is true at the end of a run with these faults. `stall_lasts` needs
     /// a second simulation, so it is called only if that condition uses `stall` and a client is
-    /// stalled.
+    /// stalled. `on_open` is called if the run leaves open one of the conditions before `first_watched`.
     pub fn hit(
         &self,
         compiled: &Compiled,
         (world, referee): (&World<Locks>, Referee),
         strikes: &[Strike],
         stall_lasts: impl FnOnce() -> bool,
+        (first_watched, on_open): (usize, impl FnOnce()),
     ) -> Option<Hit> {
-        let Referee { judge, counts, ends, keys, .. } = referee;
+        let Referee { judge, counts, ends, keys, has_failed, .. } = referee;
         let keys = keys.unwrap_or_default();
         let needs_verdict =
             |what| matches!(what, Variable::Verdict(_) | Variable::Stall | Variable::Figure(_));
@@ -176,6 +192,9 @@ impl Goals {
             data.values = judge.values();
             data
         };
+        if has_failed || self.is_left_open(&judgement, first_watched) {
+            on_open();
+        }
         let signed = |number: u64| i64::try_from(number).unwrap_or(i64::MAX);
         let mut values = vec![0; self.variables.last().map_or(0, |last| last.0 + 1)];
         for (place, _, variable) in &self.variables {
@@ -230,9 +249,7 @@ fn stalled(judgement: &Judgement, world: &World<Locks>) -> usize {
 }
 
 pub(crate) fn uses(condition: &Expr, place: usize) -> bool {
-    let mut is_used = false;
-    condition.places(&mut |other| is_used |= other == place);
-    is_used
+    condition.has_place(&|other| other == place)
 }
 
 fn figures(judgement: &Judgement) -> Vec<(&'static str, Option<u64>)> {
@@ -330,6 +347,8 @@ pub(crate) struct Referee {
     /// That limit leaves the run without a result. For a goal that asks about limits, a program
     /// that uses up its instructions is a result.
     pub is_cut_short: bool,
+    /// An arithmetic error has ended the run.
+    has_failed: bool,
 }
 
 impl Referee {
@@ -346,6 +365,7 @@ impl Referee {
                 self.has_met_limit = true;
                 self.is_cut_short = limit == Limit::Events || !is_asked;
             }
+            What::Limit(Limit::Arithmetic { .. }) => self.has_failed = true,
             What::End(0) => _ = self.ends.insert(event.node, event.at),
             What::Note(Testimony::Believe(..)) => self.acquisitions += 1,
             _ => {}

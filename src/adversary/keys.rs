@@ -118,7 +118,7 @@ impl Keys {
             }
             Some(Testimony::Read(_)) => self.latest.entry(node).or_default().read = Some(at),
             Some(Testimony::Write(write, _)) => _ = self.writing.insert(write.section),
-            Some(Testimony::Told(section, _)) if self.writing.contains(section) => {
+            Some(Testimony::Told(section, _, _)) if self.writing.contains(section) => {
                 self.writing.remove(section);
                 self.check_write(node, at);
             }

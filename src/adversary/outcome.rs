@@ -24,6 +24,8 @@ pub enum Gap {
     Budget,
     /// Some runs have reached the simulator's limit.
     RunsCutShort,
+    /// The verdict of some runs is "Cannot tell", or an arithmetic error.
+    UndecidedRuns,
     /// Its events for loops were used up before each round had had each single fault.
     LaterRounds,
 }

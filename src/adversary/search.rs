@@ -142,6 +142,8 @@ impl Search {
             Some(Gap::Budget)
         } else if self.work.cut_short > 0 {
             Some(Gap::RunsCutShort)
+        } else if self.work.undecided > 0 {
+            Some(Gap::UndecidedRuns)
         } else {
             (self.rounds_left_out == Some(1)).then_some(Gap::LaterRounds)
         }

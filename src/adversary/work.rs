@@ -10,6 +10,8 @@ pub(crate) struct Work {
     pub events: u64,
     /// The runs that reached the simulator's limit of events.
     pub cut_short: u64,
+    /// The runs that leave open whether they meet a goal.
+    pub undecided: u64,
 }
 
 impl Add for Work {
@@ -20,6 +22,7 @@ impl Add for Work {
             runs: self.runs + other.runs,
             events: self.events + other.events,
             cut_short: self.cut_short + other.cut_short,
+            undecided: self.undecided + other.undecided,
         }
     }
 }

@@ -1,6 +1,7 @@
-//! The editor's notes on the programs of a scenario, such as SQL that PostgreSQL rejects.
+//! The notes on a scenario that a real server would not take as it is, such as the short spelling of SQL.
 
 use lockscope_core::run::Scenario;
+use lockscope_core::systems::Registry;
 use lockscope_editor::remarks;
 
 /// Each note with its place, such as `client-a, line 2: …`. Clients with the same program share theirs.
@@ -18,6 +19,11 @@ pub fn program_notes(scenario: &Scenario) -> Vec<String> {
     }
     for (name, step) in &scenario.steps {
         notes.extend(notes_on(&[(format!("the step {name}"), &step.program)]));
+    }
+    let system = Registry::standard().find(&scenario.system);
+    for (key, value) in &scenario.settings {
+        let note = system.and_then(|system| system.note_on_setting(key, value));
+        notes.extend(note.map(|note| format!("{key}: {note}")));
     }
     notes
 }

@@ -57,7 +57,7 @@ impl Cluster {
     pub fn of(run: Rc<Run>) -> Cluster {
         let tiers = Tiers::of(&run);
         let is_outcome = |f: &&Finding| {
-            f.is_harm()
+            f.is_failure()
                 || matches!(f, Finding::StaleRejected { .. } | Finding::LegitRejected { .. })
         };
         let findings = run.judgement.findings.iter().filter(is_outcome);

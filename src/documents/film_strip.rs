@@ -75,7 +75,7 @@ fn decisions(run: &Run, from: EventId) -> Vec<EventId> {
         event::weight(e) == Weight::Decision && stops
     });
     let mut list: Vec<EventId> = decides.map(|(i, _)| EventId(i as u32)).collect();
-    list.extend(run.judgement.findings.iter().filter(|f| f.is_harm()).map(|f| f.event()));
+    list.extend(run.judgement.findings.iter().filter(|f| f.is_failure()).map(|f| f.event()));
     list.retain(|event| *event >= from);
     sort(&mut list);
     list.dedup();

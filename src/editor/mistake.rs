@@ -2,8 +2,6 @@
 
 use lockscope_core::run::ScenarioError;
 
-use crate::tokens::tokens;
-
 /// The limit on a program's characters. A link must carry them.
 pub const MOST_CHARACTERS: usize = 4000;
 /// The limit on a program's lines.
@@ -38,26 +36,5 @@ impl Mistake {
             );
             Mistake { line: 0, at: 0, message }
         })
-    }
-
-    /// The lines that look like a block of another language. The compiler takes some of them for
-    /// labels, which do nothing.
-    pub fn of_false_blocks(text: &str) -> Vec<Mistake> {
-        let is_target = |label| text.lines().any(|line| tokens(line).ends_with(&["goto", label]));
-        let mistake = |(line, code)| {
-            let message = match tokens(code)[..] {
-                [label, ":"] if is_target(label) => return None,
-                ["try" | "except" | "finally", .., ":" | "{"] | ["}", "catch" | "finally", ..] => {
-                    "there are no exceptions, so remove this line; after a failed call the program \
-                    goes on, and `if not ok` on the next line tests for that"
-                }
-                ["else" | "loop", ":"] => {
-                    "with a colon, this word is only a label; leave out the colon"
-                }
-                _ => return None,
-            };
-            Some(Mistake { line, at: 0, message: message.into() })
-        };
-        text.lines().enumerate().filter_map(mistake).collect()
     }
 }

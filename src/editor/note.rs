@@ -1,6 +1,6 @@
 //! Turns the compiler's mistakes and the forms of other languages into notes, each with its mend.
 
-use lockscope_core::sim::statements;
+use lockscope_core::sim::{NO_EXCEPTIONS, statements};
 
 use crate::advice::advice;
 use crate::catalogue::Word;
@@ -8,7 +8,7 @@ use crate::change::Change;
 use crate::follow_ups::{continued_lines, is_follow_up};
 use crate::mistake::Mistake;
 use crate::pasted_file::{Comparison, pasted_file};
-use crate::rewrite::{LABEL_ONLY, QUOTES, rewrite, rewritten};
+use crate::rewrite::{QUOTES, rewrite, rewritten};
 use crate::tokens::{is_name, replace_word, split_first};
 use crate::warning::warnings;
 
@@ -110,11 +110,9 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
         }];
     }
     let (new, mut reasons) = rewrite(text, words);
-    // What compiles needs no rewrite, unless it means something else than it seems to.
-    reasons.retain(|(_, reason)| !mistakes.is_empty() || *reason == LABEL_ONLY);
-    let can_rewrite =
-        !reasons.is_empty() && Mistake::of_false_blocks(&new).is_empty() && compiles(&new);
-    let false_blocks = Mistake::of_false_blocks(text);
+    // What compiles needs no rewrite.
+    reasons.retain(|_| !mistakes.is_empty());
+    let can_rewrite = !reasons.is_empty() && compiles(&new);
     let all = Vec::from_iter(text.split('\n'));
     let (follow_ups, causes): (Vec<_>, Vec<_>) =
         mistakes.iter().partition(|own| is_follow_up(own, &all, mistakes));
@@ -143,7 +141,10 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
                 ..said(reason.into())
             }),
             _ if can_rewrite => None,
-            (_, reason) => match (false_blocks.iter().find(here), reason) {
+            (_, reason) => match (
+                mistakes.iter().find(here).filter(|own| own.message == NO_EXCEPTIONS),
+                reason,
+            ) {
                 (None, Some(reason)) => Some(said(reason.into())),
                 (block, _) => {
                     block.or(cause).or(warnings.iter().find(here)).map(|own| note(code, own))
@@ -154,7 +155,7 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
     notes
 }
 
-/// The notes on a program that compiles: where a real server differs, and what hardly means what it seems to.
+/// The notes on a program that compiles: what a real server rejects, and what hardly means what it seems to.
 pub fn remarks(text: &str) -> Vec<Note> {
     warnings(text).iter().map(|warning| note("", warning)).collect()
 }

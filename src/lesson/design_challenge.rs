@@ -1,6 +1,6 @@
 //! Runs the attacks of a design challenge, and reduces each run to its outcome.
 
-use lockscope_core::judge::Verdict;
+use lockscope_core::judge::{Harm, Verdict};
 use lockscope_core::run::{self, Run};
 use lockscope_core::systems::Registry;
 
@@ -29,15 +29,14 @@ pub struct RunOutcome {
 impl RunOutcome {
     /// Extracts the outcome from a verdict.
     pub fn of(verdict: &Verdict) -> RunOutcome {
-        let [corrupted, lost, torn, broken, twice] = verdict.harm();
         RunOutcome {
             broken: verdict.broken_promises,
             outlived: verdict.outlived,
             double: verdict.double_grant,
             refused: verdict.stale_rejected,
             rightful: verdict.legit_rejected,
-            twice,
-            wrong: corrupted || lost || torn || broken,
+            twice: verdict.has(Harm::Duplicate),
+            wrong: verdict.harms().any(|harm| harm != Harm::Duplicate),
         }
     }
 

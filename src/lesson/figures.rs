@@ -106,6 +106,10 @@ pub const FIGURES: &[Figure] = &[
         "Renewals that the client did not see confirmed before the timeout. Those of the etcd, \
          Kubernetes and DynamoDB libraries count too.",
     ),
+    verdict(
+        "undecided",
+        "Questions that the run leaves open, and arithmetic errors. A run with one is no pass.",
+    ),
     metric("attempts", "Acquire requests sent, including retries."),
     metric(
         "failed_attempts",

@@ -118,7 +118,8 @@ impl Standing {
         }
         let cell = run.names().cells.iter().position(|cell| *cell == race.cell)?;
         let value = *cells_at_end(&run).get(cell)?;
-        let finish = match (run.judgement.verdict.harmed(), value == race.expected) {
+        let is_right = value == race.expected && run.judgement.decides_harm();
+        let finish = match (run.judgement.verdict.harmed(), is_right) {
             (true, _) => Finish::Harmed,
             (false, true) => Finish::Correct,
             (false, false) => Finish::Incomplete,

@@ -201,6 +201,7 @@ fn partial_answer(search: &Search, gap: Gap) -> String {
         Gap::Stopped => return ended_early("was stopped"),
         Gap::Budget => return ended_early("used up its budget"),
         Gap::RunsCutShort => &format!("{} ran too long to judge", search.cut_short()),
+        Gap::UndecidedRuns => "the verdict of some runs is “Cannot tell” or “Arithmetic error”",
         Gap::CountedLoop(_) => "a loop counts more tries than can be simulated",
         Gap::LaterRounds => "the budget for loops ran out before all rounds had each single fault",
     };

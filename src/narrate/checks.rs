@@ -1,7 +1,5 @@
 //! Says what a verdict rests on: what was checked, and which line would replace a guess.
 
-mod rounds;
-
 use lockscope_core::judge::{Finding, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Instr, Line};
@@ -51,7 +49,7 @@ impl Narrator<'_> {
 
     /// Names the line that a program lacks, if the result rests on one of two readings of the run.
     pub(super) fn guess(&self) -> Option<String> {
-        self.undeclared_key().or_else(|| self.undeclared_table()).or_else(|| self.missing_begin())
+        self.undeclared_key().or_else(|| self.undeclared_table())
     }
 
     /// The reply to these commands does not say whether the client has got the lock.

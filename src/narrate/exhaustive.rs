@@ -24,6 +24,9 @@ pub fn without_pause(search: &ExhaustiveSearch) -> Option<String> {
         }
     }
     Some(match there.len() {
+        0 if search.rows[search.own].plain?.is_undecided => {
+            "The run is undecided even without a pause.".into()
+        }
         0 => format!("{comes_not} if no client is paused."),
         n if n == search.rows.len() => {
             format!("{comes} even without a pause, whichever check the resource uses.")

@@ -296,13 +296,19 @@ impl Narrator<'_> {
         matches!(self.run.record.event(event).note(), Some(Testimony::Accept(..)))
     }
 
-    /// A lost update whose victim `lost` is a statement on a table, or a rejected write.
+    /// A lost update whose victim `lost` is a statement on a table, a rejected write, or a failed read.
     pub fn lost_change(&self, event: EventId, lost: EventId) -> String {
         if let Some(Testimony::Reject(op, Some((write, _)), _)) = self.run.record.event(lost).note()
         {
             let (late, later) = (self.named(event), self.assignment(op, write.value));
             return format!(
                 "{late} arrived too late. Its own later write ({later}) had already failed without it."
+            );
+        }
+        if let Some(Testimony::Told(..)) = self.run.record.event(lost).note() {
+            return format!(
+                "{} overwrote a value that its client had failed to read.",
+                self.named(event)
             );
         }
         let (writer, other) = (self.client(event), self.client(lost));
@@ -324,8 +330,11 @@ impl Narrator<'_> {
     /// A write that rests on a read of a table, although `missed` has changed the result since.
     pub fn outdated(&self, event: EventId, missed: EventId) -> String {
         let name = |id| self.client(id).map_or("a client".into(), |client| self.name(client));
-        let (who, other, row) =
-            (name(event), name(missed), self.row_of(missed).unwrap_or_default());
+        let (who, other, row) = (
+            name(event),
+            name(missed),
+            self.row_of(missed).unwrap_or_else(|| "its changes".into()),
+        );
         if self.waited_in_vain(event, missed) {
             return format!(
                 "{who} waited for a row and then found none, although {other} had written {row}. \
@@ -333,8 +342,8 @@ impl Narrator<'_> {
             );
         }
         format!(
-            "{who} acted on what it had read before {other} wrote {row}. Neither saw the other's \
-             write, so the data is inconsistent."
+            "{who} acted on what it had read before {other} wrote {row}. No order of their updates \
+             gives this result, so the data is inconsistent."
         )
     }
 

@@ -31,7 +31,7 @@ pub fn headline(run: &Run) -> Headline {
     if narrator.nobody_left() && result.tone == Tone::Calm {
         rest.push_str(" But every client was down at the end.");
     }
-    Headline { rest, ..result }
+    Headline { rest: rest.trim_start().into(), ..result }
 }
 
 /// The interim verdict on the events up to `last`, judged at `now`. The text omits later events and
@@ -60,6 +60,8 @@ impl Narrator<'_> {
                 let who = self.who_is_stalled(ending).map(|who| self.unharmed_but(&who));
                 paragraph(&[who, self.last_rejection(), kept, cause, self.unmade()])
             }
+            Ending::ArithmeticError => self.sql_error().unwrap_or_default(),
+            Ending::CannotTell => paragraph(&[self.fenced(), self.open_question()]),
             Ending::HolderRejected => {
                 let stale = self.stale_and_accepted().or_else(|| self.fenced());
                 paragraph(&[stale, self.rejected_holder(), self.luck(), self.unmade()])
@@ -95,6 +97,7 @@ impl Narrator<'_> {
             self.broken_rule(),
             self.ran_in_vain(),
             self.guess(),
+            self.sql_error().filter(|_| ending != Ending::ArithmeticError),
         ];
         sentence_case(self.run.names(), &paragraph(&said))
     }
@@ -104,6 +107,12 @@ impl Narrator<'_> {
         let rule = named_rule(self.run)?;
         let is_broken = rule.broken_at.is_some_and(|at| Some(at) <= self.last());
         is_broken.then(|| format!("That breaks the rule {}.", quoted(rule.name)))
+    }
+
+    /// Names a statement that has overflowed. An error in a program ends the run, and `ended_early` names it.
+    fn sql_error(&self) -> Option<String> {
+        let event = self.judged.arithmetic_error?;
+        self.own_event(event).map(|_| self.dated_sentence(event))
     }
 
     /// A clause as a sentence. It speaks of the data only if there is any.

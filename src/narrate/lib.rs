@@ -30,6 +30,7 @@ mod named_steps;
 mod narrator;
 mod perspective;
 mod phases;
+mod questions;
 mod quorum;
 mod result;
 mod sentence;

@@ -226,10 +226,12 @@ impl Narrator<'_> {
                 self.run.names().single_try(event.node).map_or("gives up", |_| "refused").into()
             }
             Testimony::Answer(..) if causes::put_off(self.run, id).is_some() => "gives up".into(),
-            Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
+            Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome, _)
+                if outcome.unknown() =>
+            {
                 "no reply".into()
             }
-            Testimony::Told(_, Outcome::Rejected) => "rejected".into(),
+            Testimony::Told(_, Outcome::Rejected, _) => "rejected".into(),
             Testimony::Learn(_) | Testimony::Serve(..) => return None,
             Testimony::Grant { client, .. } if self.run.mechanism() != Mechanism::Grant => {
                 format!("{} holds", self.name(*client))

@@ -5,7 +5,7 @@
 //!
 //! The story needs only this. The sentences that explain a result are in `headline`.
 
-use lockscope_core::judge::{IntervalKind, Judgement, Rejection, Stall, Testimony};
+use lockscope_core::judge::{Harm, IntervalKind, Judgement, Rejection, Stall, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, ProcId, sort};
 
@@ -73,22 +73,29 @@ impl Narrator<'_> {
 
     /// The result by the judge's findings alone.
     pub(super) fn judged_ending(&self) -> Ending {
-        self.harm().or_else(|| self.stall()).unwrap_or_else(|| self.without_harm())
+        let error = self.judged.arithmetic_error.map(|_| Ending::ArithmeticError);
+        // Work is missed because an error has ended the programs.
+        let harm = self.harm().filter(|harm| error.is_none() || *harm != Ending::Missed);
+        let question = || self.judged.questions.first().map(|_| Ending::CannotTell);
+        harm.or(error)
+            .or_else(|| self.stall())
+            .or_else(question)
+            .unwrap_or_else(|| self.without_harm())
     }
 
     fn harm(&self) -> Option<Ending> {
         let v = &self.judged.verdict;
-        let (is_lost, is_torn) = (v.lost_updates > 0, v.torn_sections > 0);
-        let is_wrong = v.invariant_broken > Some(0) || v.final_broken > Some(0);
-        let (is_doubled, is_missed) = (v.duplicate_work > Some(0), v.missed_work > Some(0));
+        let (is_lost, is_torn) = (v.has(Harm::LostUpdate), v.has(Harm::Torn));
+        let is_wrong = v.has(Harm::InvariantBroken) || v.has(Harm::FinalBroken);
+        let (is_doubled, is_missed) = (v.has(Harm::Duplicate), v.missed_work > Some(0));
         let is_only_doubled =
             is_doubled && !is_torn && !is_wrong && only_repeats(self.run, &self.judged.findings);
         let harms = [
             (is_lost && !is_only_doubled, Ending::LostUpdate),
             // What is left of missed work matters less than the work.
             (is_torn && !is_missed, Ending::HalfFinished),
-            (v.corruption > 0 && !is_lost, Ending::Inconsistent),
-            (v.lost_commits > 0, Ending::CommitLost),
+            (v.has(Harm::Corruption) && !is_lost, Ending::Inconsistent),
+            (v.has(Harm::LostCommit), Ending::CommitLost),
             // Duplicate work is only wasteful, so wrong data takes priority.
             (is_wrong, Ending::WrongData),
             (is_doubled, Ending::Duplicate),
@@ -200,9 +207,12 @@ pub enum Ending {
     CountedTwice,
     Duplicate,
     Missed,
+    ArithmeticError,
     /// No client has ever held a lock, and those that are stalled in this way have tried.
     NoHolder(Stall),
     Stalled(Stall),
+    /// The result depends on what the programs are meant to do.
+    CannotTell,
     HolderRejected,
     Harmless,
     RejectedByLuck,
@@ -246,6 +256,8 @@ impl Ending {
             Ending::WrongData | Ending::CountedTwice => (Severity::Damage, "Wrong data."),
             Ending::Duplicate => (Severity::Waste, "Duplicate work."),
             Ending::Missed => (Severity::Damage, "Missed work."),
+            Ending::ArithmeticError => (Severity::Risk, "Arithmetic error."),
+            Ending::CannotTell => (Severity::Risk, "Cannot tell."),
             Ending::NoHolder(_) => (Severity::Risk, "No client got the lock."),
             Ending::Stalled(Stall::Victim) => (Severity::Risk, "Deadlock."),
             Ending::Stalled(_) => (Severity::Risk, "No progress."),

@@ -54,6 +54,9 @@ pub fn verdict_line(
         Tone::Near if matches!(ending, Ending::Stalled(stall) if stall != Stall::Victim) => {
             (word, None)
         }
+        Tone::Near if matches!(ending, Ending::CannotTell | Ending::ArithmeticError) => {
+            (word, None)
+        }
         Tone::Near if ending == Ending::NeverApplied => (word, narrator.only_value()),
         Tone::Near => (word, narrator.short_risk().map(String::from)),
         Tone::Calm if narrator.has_rejected_duplicate() => {

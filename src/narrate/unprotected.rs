@@ -36,6 +36,9 @@ impl Narrator<'_> {
                 // One task may fail to get a lock that another task of its client has.
                 (_, Some(&Testimony::Answer(lock, Ask::Acquire, _)))
                     if held.contains(&(client, lock)) => {}
+                // A renewal with a condition, such as `EXPIRE … GT`, can fail although the lock stays.
+                (_, Some(&Testimony::Answer(lock, Ask::Renew, _)))
+                    if held.contains(&(client, lock)) && self.holds_at(client, lock, id) => {}
                 (_, Some(&Testimony::Answer(lock, ask, outcome))) if has_failed(ask, outcome) => {
                     let busy_until = busy.get(&client).copied().filter(|end| *end > event.at);
                     if failures.iter().all(|own| own.whose != (client, lock)) {

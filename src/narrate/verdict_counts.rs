@@ -95,6 +95,7 @@ fn service(v: &Verdict) -> Vec<Row> {
             "time a lock stayed assigned to a client that was not using it",
         ),
         ("stalled", Some(v.stalled), "clients that wait or keep failing while no work gets done"),
+        ("undecided", Some(v.undecided), "open questions and arithmetic errors"),
         ("renewal_failures", v.renewal_failures, "renewals that failed or timed out"),
     ]
 }

@@ -75,7 +75,7 @@ fn unmet(run: &Run, id: EventId) -> Option<Missing> {
         {
             narrator.gave_up(id, *lock)
         }
-        Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
+        Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome, _) if outcome.unknown() => {
             let because = causes::observed(run, id).first().copied();
             let words = match because {
                 Some(kept) => format!("The reply did not arrive in time. {}", sentence(run, kept)),

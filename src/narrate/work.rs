@@ -35,7 +35,7 @@ impl<'r> Narrator<'r> {
         if job == Work::UNNAMED { what } else { format!("{} for {what}", self.job(job)) }
     }
 
-    fn row(&self, row: RowId) -> String {
+    pub fn row(&self, row: RowId) -> String {
         let table = self.run.compiled.scenario.tables.keys().nth(usize::from(row.table));
         format!("row {} of the {} table", row.id, one_line(table.map_or("?", String::as_str)))
     }

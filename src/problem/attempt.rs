@@ -65,7 +65,7 @@ impl Problem {
                 Some((client, mistake)) => (self.role_of(client) == Some(role)).then_some(mistake),
                 None => Some(Mistake { line: 0, at: 0, message: error.message.clone() }),
             });
-            let mut own = Vec::from_iter(Mistake::of_false_blocks(program).into_iter().chain(own));
+            let mut own = Vec::from_iter(own);
             refuse_others(program, &self.offers, &mut own);
             sort_by_key(&mut own, |mistake| mistake.line);
             own.dedup_by_key(|mistake| mistake.line);

@@ -69,6 +69,9 @@ pub const FIGURES: &[Figure] = &[
         Some(j.metrics.failed_attempts * ONE)
     }),
     figure("messages", "Messages", Unit::Number, |j| Some(j.metrics.messages * ONE)),
+    figure("undecided", "Runs that the verdict leaves open", Unit::Share, |j| {
+        any(j.verdict.undecided)
+    }),
 ];
 
 fn any(count: u64) -> Option<u64> {

@@ -359,7 +359,8 @@ fn a_shortened_log_keeps_its_harm() {
     let case =
         crate::support::counters("lease", program, "500ms").set("lease.ttl", "5s").until("250s");
     let run = case.edits("pause client-a before write#70 for 12s").run();
-    let harm = run.judgement.findings.iter().find(|f| f.is_harm()).expect("a stale write").event();
+    let harm =
+        run.judgement.findings.iter().find(|f| f.is_failure()).expect("a stale write").event();
     let table = pages::html(&lockscope_documents::film_strip::log(&run));
     assert!(table.contains("This list has 120 of"));
     assert!(table.contains(&lockscope_narrate::moment(run.record.event(harm).at)));

@@ -14,6 +14,7 @@ mod judge {
     mod brute_force;
     mod causes;
     mod conditions;
+    mod deposits;
     mod hand_made_locks;
     mod messages;
     mod progress;
@@ -22,6 +23,7 @@ mod judge {
     mod rounds;
     mod rows;
     mod sections;
+    mod serial_orders;
     mod verdicts;
     mod work;
 }

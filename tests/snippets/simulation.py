@@ -57,13 +57,19 @@ def alone(program):
     return {"client-a": [line for _, line in program]}
 
 
-def objections(scenario, calls, names):
-    """The indices of the calls that Lockscope refuses, or else of those that get a note."""
-    program = program_of(calls, names)
-    done, before = run(scenario, alone(program))
-    lines = [int(line) - before for line in re.findall(r"toml:(\d+):\d+:", done.stderr)]
-    lines += [int(line) for line in re.findall(r"client-a, line (\d+):", done.stderr)]
-    return {program[line - 1][0] for line in lines}
+def accepted(scenario, calls, names, line_of=str):
+    """The calls that Lockscope does not refuse, each with whether a note calls it no SQL."""
+    while True:
+        program = program_of(map(line_of, calls), names)
+        done, before = run(scenario, alone(program))
+        errors = re.findall(r"toml:(\d+):\d+:", done.stderr)
+        refused = {program[int(line) - before - 1][0] for line in errors}
+        if not refused:
+            break
+        calls = [call for index, call in enumerate(calls) if index not in refused]
+    notes = re.findall(r"client-a, line (\d+): .*would reject", done.stderr)
+    noted = {program[int(line) - 1][0] for line in notes}
+    return [(call, index in noted) for index, call in enumerate(calls)]
 
 
 def written(scenario, programs):

@@ -1,15 +1,30 @@
 """Random commands and scripts get the same replies from the simulated Redis and from a real one."""
 
 import random
+import time
+from dataclasses import dataclass
 
 import pytest
 from redis import ResponseError
 
-from simulation import OK, REFUSED, REJECTED, SEEDS, replies
+from simulation import OK, REFUSED, REJECTED, SEEDS, accepted, replies
 
 KEYS = ["lock", "lock:other"]
 # The two servers have their own clocks. TTLs differ by more than that, so they compare alike.
 SLACK_SECONDS = 300
+SCENARIO = 'system = "redis"'
+# A count of 0 is a result, and no refusal.
+COUNTS = ["INCR", "DECR", "INCRBY", "DECRBY", "TTL", "PTTL"]
+
+
+@dataclass
+class FromNow:
+    """A time on each server's own clock."""
+
+    ms: int
+
+    def __str__(self):
+        return f"now() + {self.ms}"
 
 
 class Calls:
@@ -47,7 +62,8 @@ class Calls:
                 [self.pick(["INCRBY", "DECRBY"]), value],
             ]
         )
-        return [self.pick([name, name.lower()]), key, *rest]
+        cased = [self.pick([own, own.lower()]) if isinstance(own, str) else own for own in rest]
+        return [self.pick([name, name.lower()]), key, *cased]
 
     def call(self):
         name, key, *rest = self.command(self.pick(KEYS))
@@ -100,21 +116,26 @@ class Calls:
     def any(self):
         if self.draws.random() < 0.1:
             return [self.pick(["TTL", "PTTL"]), self.pick(KEYS)]
+        if self.draws.random() < 0.1:
+            ends = self.pick([30, 30_000, FromNow(self.seconds.pop() * 1_000_000), FromNow(-5000)])
+            return ["SET", self.pick(KEYS), 7, self.pick(["EXAT", "PXAT", "pxat"]), ends]
         if self.draws.random() < 0.5:
             return self.command(self.pick(KEYS))
-        return ["EVAL", self.pick([" ", "\n"]).join(self.block(1)) + " ", 2, *KEYS, 7, 40]
+        script = self.pick([" ", "\n"]).join(self.block(1))
+        return ["EVAL", f"{script} ", 2, *KEYS, 7, self.pick([40, -1])]
 
 
 def real_reply(redis, call):
     connection = redis.connection_pool.get_connection()
     try:
-        connection.send_command(*call)
+        now = int(time.time() * 1000)
+        connection.send_command(*(now + a.ms if isinstance(a, FromNow) else a for a in call))
         reply = connection.read_response()
     except ResponseError:
         return REJECTED, 0
     finally:
         redis.connection_pool.release(connection)
-    if reply is None or reply == 0:
+    if reply is None or (reply == 0 and call[0].upper() not in COUNTS):
         return REFUSED, 0
     if isinstance(reply, int):
         return OK, reply
@@ -127,18 +148,22 @@ def typed(call):
     return " ".join(map(str, [name, f'"{rest[0]}"', *rest[1:]] if name == "EVAL" else call))
 
 
+def line(call):
+    return f"let reply = 0\n{typed(call)} as reply"
+
+
 @pytest.mark.parametrize("seed", SEEDS)
 def test_replies_and_keys_agree(redis, seed):
     server, source = redis(), Calls(seed)
-    calls = [source.any() for _ in range(14)]
+    calls = [call for call, _ in accepted(SCENARIO, [source.any() for _ in range(16)], [], line)]
+    assert len(calls) >= 8
     real = [real_reply(server, call) for call in calls]
     for key in KEYS:
         value = server.get(key)
         expected = "false" if value is None else repr(value.decode())
         calls += [["EVAL", f"return redis.call('get', '{key}') == {expected}", 0], ["TTL", key]]
         real += [(OK, 1), real_reply(server, calls[-1])]
-    lines = [f"let reply = 0\n{typed(call)} as reply" for call in calls]
-    simulated = replies('system = "redis"', lines, ["reply"])
+    simulated = replies(SCENARIO, map(line, calls), ["reply"])
     for call, ours, theirs in zip(calls, simulated, real, strict=True):
         slack = SLACK_SECONDS * {"TTL": 1, "PTTL": 1000}.get(call[0], 0) * (theirs[1] > 0)
         assert ours[0] == theirs[0] and abs(ours[1] - theirs[1]) <= slack, typed(call)

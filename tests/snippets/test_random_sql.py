@@ -1,6 +1,6 @@
-"""Random statements get the same replies from the simulated PostgreSQL and from a real one.
+"""Random statements, in any letter case, do the same on the simulated PostgreSQL and a real one.
 
-A mutated statement may instead be refused, or get a note.
+A mutated statement may instead be refused. It may get a note only if the real server rejects it.
 """
 
 import random
@@ -10,7 +10,7 @@ import psycopg
 import pytest
 
 from databases import Postgres
-from simulation import OK, REFUSED, REJECTED, SEEDS, alone, objections, program_of, replies, run
+from simulation import OK, REFUSED, REJECTED, SEEDS, accepted, replies, written
 
 SCENARIO = """
     system = "postgres"
@@ -84,6 +84,20 @@ class Statements:
         tries = f"try_advisory_{self.maybe('xact_')}lock{self.maybe('_shared')}(1) AS got"
         return "SELECT pg_" + self.pick([tries, *[f"advisory_{self.pick(ADVISORY)}"] * 3])
 
+    def spelled(self, text):
+        """The statement in one letter case, or with a case for each word."""
+        cases = self.pick(
+            [[str.upper], [str.lower], [str.lower], [str.upper, str.lower, str.title]]
+        )
+        return re.sub(r"(?<![:\w])[A-Za-z]\w*", lambda word: self.pick(cases)(word[0]), text)
+
+    def locking(self):
+        where = self.maybe(*[f"WHERE {self.condition(COLUMNS, 1)}"] * 3)
+        limit = self.maybe("", "ORDER BY id LIMIT 1", "ORDER BY a DESC, id LIMIT 2")
+        select = f"SELECT id FROM jobs {where} {limit} FOR UPDATE"
+        changes = [f"UPDATE jobs SET b = 9 {where}", f"DELETE FROM jobs {where}"]
+        return self.spelled(self.pick([select, select, *changes]))
+
     def any(self):
         where, column = self.maybe(*[f"WHERE {self.condition(COLUMNS)}"] * 4), self.pick(COLUMNS)
         returning = self.maybe(f"RETURNING {column} AS got")
@@ -105,11 +119,11 @@ class Statements:
         if self.draws.random() < 0.2:
             alias = "jobs AS j" if text.startswith("INSERT") else f"jobs {self.maybe('AS ')}j"
             text = text.replace("jobs.", "j.").replace("jobs", alias)
-        return self.pick([text + self.maybe(";"), text.lower() + ";"])
+        return self.spelled(text) + self.maybe(";")
 
     def mutated(self):
         """A statement with a slip or two, which PostgreSQL often rejects."""
-        text = re.sub(r"-- note|/\* note \*/", "", self.any())
+        text = re.sub(r"(?i)-- note|/\* note \*/", "", self.any())
         tokens = re.findall(
             r"(?i)interval '.*?'|'.*?'::interval|now\(\)|[<>!]=|<>|[:\w.]+|\S", text
         )
@@ -139,9 +153,14 @@ def real_reply(connection, statement):
     return OK if count and not is_false else REFUSED, count, got if isinstance(got, int) else None
 
 
-def assert_agreement(database, statements):
+def with_table(port, name):
+    database = Postgres(port, name)
     columns = "id bigserial PRIMARY KEY, a bigint DEFAULT 0, b bigint DEFAULT 0"
     database.execute(f"CREATE TABLE jobs ({columns}, ends timestamptz DEFAULT 'epoch')")
+    return database
+
+
+def assert_agreement(database, statements):
     connection = database.connect()
     statements = [*statements, "COMMIT"]
     real = [real_reply(connection, statement) for statement in statements]
@@ -161,22 +180,39 @@ def assert_agreement(database, statements):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_replies_and_rows_agree(postgres_port, seed):
     source = Statements(seed)
-    assert_agreement(Postgres(postgres_port, f"random_{seed}"), [source.any() for _ in range(18)])
+    assert_agreement(with_table(postgres_port, f"random_{seed}"), [source.any() for _ in range(18)])
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_the_same_rows_are_locked(postgres_port, seed):
+    source, database = Statements(seed), with_table(postgres_port, f"locks_{seed}")
+    ids = range(1, 5)
+    rows = [f"INSERT INTO jobs VALUES ({id}, {source.pick('0123')}, {id % 2})" for id in ids]
+    statements = [*rows, "BEGIN", source.locking()]
+    probes = [f"SELECT 1 FROM jobs WHERE id = {id} FOR UPDATE SKIP LOCKED" for id in ids]
+    holder = database.connect()
+    for statement in statements:
+        holder.execute(statement, me=7)
+    free = [database.execute(probe)[1] for probe in probes]
+    database.close()
+    looks = [line for probe in probes for line in [probe, "write out = rowcount"]]
+    programs = {"a": ["let me = 7", *statements, "sleep 20s"], "b": ["sleep 10s", *looks]}
+    assert written(SCENARIO, programs) == free, statements
 
 
 @pytest.mark.parametrize("seed", SEEDS[: len(SEEDS) // 6])
-def test_a_mutated_statement_agrees_or_is_refused_or_has_a_note(postgres_port, seed):
-    source = Statements(seed)
-    statements = [*TYPES, *(source.mutated() for _ in range(24))]
-    while doubtful := objections(SCENARIO, statements, NAMES):
-        assert min(doubtful) >= len(TYPES)
-        statements = [own for index, own in enumerate(statements) if index not in doubtful]
-    assert_agreement(Postgres(postgres_port, f"mutated_{seed}"), statements)
+def test_a_mutated_statement_agrees_or_is_refused_or_is_no_sql(postgres_port, seed):
+    source, database = Statements(seed), with_table(postgres_port, f"mutated_{seed}")
+    statements = accepted(SCENARIO, [*TYPES, *(source.mutated() for _ in range(24))], NAMES)
+    assert statements[: len(TYPES)] == [(statement, False) for statement in TYPES]
+    for statement in (statement for statement, has_note in statements if has_note):
+        with pytest.raises(psycopg.Error):
+            database.execute(f"EXPLAIN {statement}", me=7)
+    assert_agreement(database, [statement for statement, has_note in statements if not has_note])
 
 
 @pytest.mark.parametrize("seed", SEEDS[: len(SEEDS) // 20])
 def test_a_valid_statement_is_not_called_rejected(seed):
     source = Statements(seed)
     statements = [*TYPES, *(source.any() for _ in range(24))]
-    done, _ = run(SCENARIO, alone(program_of(statements, NAMES)))
-    assert "PostgreSQL would reject" not in done.stderr
+    assert accepted(SCENARIO, statements, NAMES) == [(own, False) for own in statements]

@@ -8,7 +8,7 @@ use lockscope_lesson::Lesson;
 use lockscope_narrate::adversary as words;
 use serde::Serialize;
 
-use super::options::{SearchOptions, replay};
+use super::options::{SearchOptions, exit_code, replay};
 use super::outage;
 use crate::link::link_to;
 use crate::output::{Format, Report, clean, json_text};
@@ -100,7 +100,7 @@ pub(super) fn search(
     } else {
         text(options, &search, &result)
     };
-    Ok(Report { out, errors: Vec::new(), code: u8::from(result.found > 0) })
+    Ok(Report { out, errors: Vec::new(), code: exit_code(result.found > 0, search.has_passed()) })
 }
 
 fn told(

@@ -1,13 +1,13 @@
 //! `lockscope search --faults crash`: tries every crash point, and prints the outcome of each.
 
-use lockscope_core::judge::Verdict;
+use lockscope_core::judge::Harm;
 use lockscope_core::run::{Run, ScenarioError};
 use lockscope_core::search::{CrashMoment, CrashPoint, CrashSearch, DOWNTIME, SearchGoal};
 use lockscope_core::systems::Registry;
 use lockscope_lesson::{Lesson, cells_at_end};
 use serde::Serialize;
 
-use super::options::{SearchOptions, replay};
+use super::options::{SearchOptions, exit_code, replay, undecided_note};
 use super::outage;
 use crate::output::{Format, Report, json_text};
 
@@ -30,6 +30,8 @@ struct Row {
     #[serde(rename = "found")]
     meets_goal: bool,
     harm: Vec<&'static str>,
+    /// The run leaves open whether it meets the goal.
+    undecided: bool,
     /// A program was still running at the end, so harm may be yet to come.
     unfinished: bool,
     #[serde(skip)]
@@ -43,18 +45,13 @@ struct Row {
 impl Row {
     fn of(point: String, run: &Run, options: &SearchOptions, goal: SearchGoal) -> Row {
         let verdict = &run.judgement.verdict;
-        let harm = Verdict::HARMS.into_iter().zip(verdict.harm());
-        let at_end = [
-            ("lost_commits", verdict.lost_commits > 0),
-            ("final_broken", verdict.final_broken > Some(0)),
-        ];
-        let harm = harm.chain(at_end);
         let edits: Vec<String> = run.compiled.edits.iter().map(ToString::to_string).collect();
         Row {
             outage: outage::in_run(options, &format!("“{point}”"), run),
             point,
             meets_goal: goal.is_met_by(verdict),
-            harm: harm.filter_map(|(key, done)| done.then_some(key)).collect(),
+            harm: verdict.harms().map(Harm::key).collect(),
+            undecided: goal.is_left_open_by(&run.judgement),
             unfinished: !run.cut_off.is_empty(),
             cells: run.names().cells.iter().cloned().zip(cells_at_end(run)).collect(),
             replay: replay(options, &edits),
@@ -86,6 +83,7 @@ pub(super) fn search(
     let found = rows.iter().filter(|row| row.meets_goal).count();
     let all = || [&baseline].into_iter().chain(&rows);
     let first = all().find(|row| row.meets_goal);
+    let undecided = all().find(|row| row.undecided).filter(|_| first.is_none());
     let out = if options.format == Format::Json {
         json_text(&CrashesJson {
             schema: 1,
@@ -112,10 +110,12 @@ pub(super) fn search(
             );
         }
         out.extend(first.map(|row| format!("\n{}:\n  {}\n", row.point, row.replay)));
+        out.extend(undecided.map(|row| undecided_note(options, &row.edits)));
         out.extend(all().find_map(|row| row.outage.clone()));
         out
     };
-    Ok(Report { out, errors: Vec::new(), code: u8::from(first.is_some()) })
+    let code = exit_code(first.is_some(), undecided.is_none() && search.untried() == 0);
+    Ok(Report { out, errors: Vec::new(), code })
 }
 
 fn name(point: CrashPoint, run: &Run) -> String {

@@ -2,7 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use lockscope_core::judge::Verdict;
+use lockscope_core::judge::Harm;
 use lockscope_core::run::{self, Run, ScenarioError};
 use lockscope_core::search::{CheckResult, ExhaustiveSearch, MOST_WORK, SearchGoal};
 use lockscope_core::systems::{Check, Registry};
@@ -12,7 +12,7 @@ use lockscope_narrate as narrate;
 use lockscope_site::parallel;
 use serde::Serialize;
 
-use super::options::{SearchOptions, replay};
+use super::options::{SearchOptions, exit_code, replay, undecided_note};
 use super::outage;
 use crate::output::{Format, Report, clean, in_order, json_text};
 use crate::progress::Progress;
@@ -28,6 +28,11 @@ pub(super) fn search(
     let search = searched(lesson, options, goal)?;
     let own = search.rows.get(search.own);
     let found = own.is_some_and(|row| row.met > 0 || row.plain.is_some_and(|p| p.met));
+    let undecided = own.filter(|_| !found).and_then(|row| match row.first_undecided {
+        _ if row.plain?.is_undecided => Some(search.plain_edits(search.own)),
+        first => Some(search.edits(first?, search.own)),
+    });
+    let code = exit_code(found, undecided.is_none() && search.is_exhaustive());
     let out = if options.format == Format::Json {
         json(options, &search)
     } else {
@@ -36,9 +41,10 @@ pub(super) fn search(
         let calm =
             run::compile(&plain.scenario, &search.plain_edits(search.own), &Registry::standard())?;
         text(options, &search)
+            + &undecided.map(|edits| undecided_note(options, &edits)).unwrap_or_default()
             + &outage::in_run(options, "no pause", &Run::of(calm)).unwrap_or_default()
     };
-    Ok(Report { out, errors: Vec::new(), code: u8::from(found) })
+    Ok(Report { out, errors: Vec::new(), code })
 }
 
 fn searched(
@@ -89,13 +95,19 @@ fn text(options: &SearchOptions, search: &ExhaustiveSearch) -> String {
     out += "For those, add `--goal any --faults all --max-faults 2`.\n";
     let total = search.schedules.len();
     out += &format!("\n{:<16}{:<16}", Check::KEY, options.goal);
-    out += &Verdict::HARMS.map(|key| format!("{key:<18}")).concat();
+    // Few scenarios have a standby or a final condition, and the table must fit a terminal.
+    let is_shown = |(index, harm): &(usize, Harm)| {
+        !matches!(harm, Harm::LostCommit | Harm::FinalBroken)
+            || search.rows.iter().any(|row| row.kinds[*index] > 0)
+    };
+    let columns = Vec::from_iter(Harm::ALL.into_iter().enumerate().filter(is_shown));
+    out.extend(columns.iter().map(|(_, harm)| format!("{:<18}", harm.key())));
     for (index, row) in search.rows.iter().enumerate() {
         let own = if index == search.own { " *" } else { "" };
         let count = format!("{} of {total}", row.met);
         out.truncate(out.trim_end().len());
         out += &format!("\n{:<16}{count:<16}", format!("{}{own}", row.check));
-        out += &row.kinds.map(|kind| format!("{kind:<18}")).concat();
+        out.extend(columns.iter().map(|(index, _)| format!("{:<18}", row.kinds[*index])));
     }
     out.truncate(out.trim_end().len());
     out += "\n* the variant's own check\n";
@@ -135,7 +147,7 @@ struct CheckJson<'s> {
     own: bool,
     found: usize,
     harmful: usize,
-    /// A key for each of [`Verdict::HARMS`], in their order.
+    /// A key for each of [`Harm::ALL`], in their order.
     #[serde(serialize_with = "in_order")]
     kinds: Vec<(&'static str, usize)>,
     first: Option<Replay>,
@@ -182,10 +194,10 @@ fn check<'s>(
     index: usize,
     row: &'s CheckResult,
 ) -> CheckJson<'s> {
-    let kinds = Verdict::HARMS.into_iter().zip(row.kinds);
+    let kinds = Harm::ALL.map(Harm::key).into_iter().zip(row.kinds);
     let run = |edits: Vec<String>| Replay { replay: replay(options, &edits), edits };
     let without_pause = row.plain.map(|plain| {
-        let harm = Verdict::HARMS.into_iter().zip(plain.harm);
+        let harm = Harm::ALL.map(Harm::key).into_iter().zip(plain.harm);
         WithoutPauseJson {
             found: plain.met,
             harm: harm.filter_map(|(key, done)| done.then_some(key)).collect(),

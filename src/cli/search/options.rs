@@ -28,7 +28,7 @@ stand apart.
 The search uses all cores, and shows the time left on standard error. Ctrl+C gives the answer so far.
 
 Exit code: 0 no run reaches the goal; 1 one does, and the command that replays it is printed;
-2 bad usage or input.")]
+2 bad usage or input; 3 none was found, but the search was partial or a run is undecided.")]
 pub struct SearchOptions {
     /// any, which is harm to the data, an outage or missed work; harm, corruption,
     /// overlap, stall, missed, final or unfinished alone; or a condition such as
@@ -113,6 +113,23 @@ fn longest(text: &str) -> Result<Micros, &'static str> {
 
 fn budget(text: &str) -> Result<u64, &'static str> {
     text.replace([',', '_'], "").parse().map_err(|_| "expected a number of events")
+}
+
+/// A search that has found nothing passes only if it has left nothing open.
+pub(super) fn exit_code(has_found: bool, is_decided: bool) -> u8 {
+    match (has_found, is_decided) {
+        (true, _) => 1,
+        (false, true) => 0,
+        (false, false) => 3,
+    }
+}
+
+/// The note on a run that leaves the search's goal open.
+pub(super) fn undecided_note(options: &SearchOptions, edits: &[String]) -> String {
+    format!(
+        "\nThis is no pass, because the verdict of this run leaves the goal open:\n  {}\n",
+        replay(options, edits)
+    )
 }
 
 /// The command that shows a schedule's run.

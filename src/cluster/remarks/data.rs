@@ -127,7 +127,7 @@ impl Teller<'_> {
 
     /// Tells harm that no lost update explains.
     pub fn other_harm(&mut self) {
-        let harms = self.findings.iter().filter(|finding| finding.is_harm());
+        let harms = self.findings.iter().filter(|finding| finding.is_failure());
         let Some(harm) = harms.min_by_key(|own| !matches!(own, Finding::Duplicate { .. })) else {
             return;
         };

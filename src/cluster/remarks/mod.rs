@@ -48,7 +48,7 @@ pub(crate) fn tell(run: &Run, tiers: &Tiers, ledger: &Ledger) -> Vec<Remark> {
                 _,
                 Some(Testimony::Answer(_, Ask::Find, outcome @ (Outcome::Ok | Outcome::Refused))),
             ) => teller.looks_for_entry(node, *outcome == Outcome::Ok),
-            (_, Some(Testimony::Told(_, outcome))) if outcome.unknown() => {
+            (_, Some(Testimony::Told(_, outcome, _))) if outcome.unknown() => {
                 teller.misses_reply(node)
             }
             (_, Some(Testimony::Accept(op, write, ..))) => teller.accepts(op, write),

@@ -87,7 +87,7 @@ impl Reading<'_> {
     fn harm(&self, node: ProcId, has_only_rows: bool) -> Option<(String, bool)> {
         let all = self.run.judgement.findings.iter();
         let mut seen =
-            all.filter(|finding| finding.is_harm() && self.moment.has_seen(finding.event()));
+            all.filter(|finding| finding.is_failure() && self.moment.has_seen(finding.event()));
         // Work that is done twice says more than the half-finished attempt before it.
         let twice = seen.clone().find(|finding| matches!(finding, Finding::Duplicate { .. }));
         // “stock.seats is -1” says more than “wrong data”.

@@ -22,14 +22,23 @@ pub struct History {
     sections: Table<(u32, Section), (usize, Option<usize>)>,
     names: Vec<Section>,
     graph: ConflictGraph,
+    /// Each operation, and `None` for the end of a round.
+    log: Vec<(Section, Option<(CellId, Effect)>)>,
 }
 
 impl History {
     /// Adds an accepted operation, in the order of acceptance (of consumption, for a read).
-    pub fn add(&mut self, section: Section, cell: CellId, effect: Effect, event: EventId) -> Harm {
+    pub fn add(
+        &mut self,
+        section: Section,
+        cell: CellId,
+        effect: Effect,
+        event: EventId,
+    ) -> Ruling {
+        self.log.push((section, Some((cell, effect))));
         let (whole, me) = self.index(section);
         let record = self.cells.entry(cell).or_default();
-        let mut ruling = Harm::default();
+        let mut ruling = Ruling::default();
         let (mut earlier, mut later) = (SectionSet::default(), Vec::new());
         match effect {
             Effect::Read(version) if version as usize >= record.writes.len() => {
@@ -95,7 +104,69 @@ impl History {
     pub(super) fn end_round(&mut self, section: Section) {
         if let Some(rounds) = self.sections.get_mut(&section.by_age()) {
             rounds.1 = None;
+            self.log.push((section, None));
         }
+    }
+
+    /// The first cycle if these sections are each one update, whatever rounds they have.
+    pub(super) fn cycle_if_whole(
+        &self,
+        is_whole: &dyn Fn(Section) -> bool,
+    ) -> Option<Vec<Section>> {
+        self.log.iter().find(|(section, access)| access.is_none() && is_whole(*section))?;
+        let mut other = History::default();
+        self.log.iter().find_map(|&(section, access)| {
+            if access.is_none() && !is_whole(section) {
+                other.end_round(section);
+            }
+            let (cell, effect) = access?;
+            other.add(section, cell, effect, EventId(0)).cycle
+        })
+    }
+
+    /// Whether there is a cycle even if these sections begin a new update wherever they have written,
+    /// and come back to a cell.
+    pub(super) fn has_cycle_if_split(&self, may_split: &dyn Fn(Section) -> bool) -> bool {
+        let (mut other, mut rounds) = (History::default(), Vec::<(Section, CellId, Effect)>::new());
+        self.log.iter().any(|&(section, access)| {
+            let own = || rounds.iter().filter(|earlier| earlier.0 == section);
+            let is_write = |effect| matches!(effect, Effect::Write { .. });
+            let comes_back = |(cell, effect): (CellId, Effect)| {
+                own().all(|earlier| (earlier.1, earlier.2) != (cell, effect))
+                    && own()
+                        .any(|earlier| earlier.1 == cell && is_write(earlier.2) >= is_write(effect))
+                    && own().any(|earlier| is_write(earlier.2))
+            };
+            if access.is_none_or(|access| may_split(section) && comes_back(access)) {
+                other.end_round(section);
+                rounds.retain(|earlier| earlier.0 != section);
+            }
+            let Some((cell, effect)) = access else { return false };
+            rounds.extend(may_split(section).then_some((section, cell, effect)));
+            other.add(section, cell, effect, EventId(0)).cycle.is_some()
+        })
+    }
+
+    /// The writes that changed a cell after this version, the newest first: each one's event, section
+    /// and number.
+    pub(super) fn writes_after(
+        &self,
+        cell: CellId,
+        version: u32,
+    ) -> impl Iterator<Item = (EventId, Section, u32)> {
+        let all = self.cells.get(&cell).and_then(|cell| cell.writes.get(version as usize..));
+        let changes = all.unwrap_or_default().iter().rev().filter(|write| !write.again);
+        changes.map(|write| (write.event, self.names[write.section], write.number))
+    }
+
+    /// The one of these sections that had the first operation.
+    pub(super) fn first_of(&self, sections: &[Section]) -> Option<Section> {
+        self.names.iter().copied().find(|name| sections.contains(name))
+    }
+
+    /// The event that made a version of a cell. `None` for its first value.
+    pub(super) fn origin(&self, cell: CellId, version: u32) -> Option<EventId> {
+        Some(self.cells.get(&cell)?.writes.get(version.checked_sub(1)? as usize)?.event)
     }
 
     /// The present version of a cell.
@@ -167,7 +238,7 @@ pub enum Effect {
 
 /// The harm that one operation caused.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Harm {
+pub struct Ruling {
     /// The cycle through an edge that the operation added. The operation's own section comes first.
     pub cycle: Option<Vec<Section>>,
     /// The event of the unread or newer write that this write replaced.
@@ -348,9 +419,9 @@ mod tests {
         let write = |number| Effect::Write { number, ordinal: 1, value: 0 };
         let mut history = History::default();
         let (s, x) = (section(0), CellId(0));
-        assert_eq!(history.add(s, x, write(0), EventId(0)), Harm::default());
-        assert_eq!(history.add(s, x, write(0), EventId(1)), Harm::default());
-        assert_eq!(history.add(s, x, write(1), EventId(2)), Harm::default());
+        assert_eq!(history.add(s, x, write(0), EventId(0)), Ruling::default());
+        assert_eq!(history.add(s, x, write(0), EventId(1)), Ruling::default());
+        assert_eq!(history.add(s, x, write(1), EventId(2)), Ruling::default());
         assert_eq!(history.add(s, x, write(0), EventId(3)).lost, Some(EventId(2)));
     }
 }

@@ -43,6 +43,8 @@ pub(super) struct GrantState {
     pub is_declared: bool,
     /// Its client has only assumed it, so there is no lease to overrun.
     pub is_assumed: bool,
+    /// It is counted as a false expiry.
+    pub has_expired_falsely: bool,
 }
 
 impl GrantState {
@@ -116,6 +118,10 @@ impl Grants {
         self.open.retain(|g| *g != grant);
     }
 
+    pub fn reopen(&mut self, grant: Grant) {
+        self.open.push(grant);
+    }
+
     /// Adds a grant; true when another client's conflicting promise is open.
     pub fn add(
         &mut self,
@@ -145,6 +151,7 @@ impl Grants {
             unnoticed: false,
             is_declared: false,
             is_assumed: false,
+            has_expired_falsely: false,
         };
         let all = &self.all;
         self.promised.retain(|g| all.get(g).is_some_and(|g| g.promised_at(from)));

@@ -8,7 +8,10 @@ mod beliefs;
 mod closing;
 mod debts;
 mod effects;
+mod jobs;
 mod lock_tables;
+mod lost_updates;
+mod open_questions;
 mod progress;
 mod queue;
 mod resource;
@@ -21,7 +24,7 @@ use super::data::{Data, Measure};
 use super::grants::Grants;
 use super::ids::{Access, CellId, Cells, Grant, LockId, RowId, Section, Token};
 use super::queue_state::QueueState;
-use super::read_sets::ReadSets;
+use super::read_sets::{Basis, ReadSets};
 use super::report::Report;
 use super::sections::Sections;
 use super::spans::Span;
@@ -30,9 +33,9 @@ use super::table_state::{Applied, TableState};
 use super::tasks::Tasks;
 use super::terms::{Ask, BeliefEnd, Mode, Operation, TruthEnd};
 use super::testimony::Testimony;
-use super::verdict::{Finding, Judgement, Verdict};
+use super::verdict::{Finding, Judgement};
 use super::work::{Ahead, Duty, Ledger, Subject, Work};
-use crate::sim::{Event, EventId, Expr, Micros, MsgId, Outcome, ProcId, Set, Table, What};
+use crate::sim::{Event, EventId, Expr, Limit, Micros, MsgId, Outcome, ProcId, Set, Table, What};
 
 /// Judges the events up to `end`. Missed work and the final condition need the whole `Run`.
 pub fn judge(events: &[Event<Testimony>], setup: &Setup, end: Micros) -> Judgement {
@@ -58,6 +61,7 @@ impl Judge {
             self.queue.note_waking(event);
         }
         self.follow_waits(event);
+        self.progress.follow_faults(event);
         match &event.what {
             What::Send(msg, note) => {
                 self.out.metrics.messages += 1;
@@ -69,6 +73,9 @@ impl Judge {
             What::Copy(copy, of) => self.copied(*copy, *of),
             What::Lose(msg) => self.forgotten(id, *msg),
             What::Work(span) => self.progress.computes(event.node, at.plus(*span)),
+            What::Limit(Limit::Arithmetic { .. }) => {
+                _ = self.out.arithmetic_error.get_or_insert(id)
+            }
             What::Halt(..) => {
                 self.paused.entry(event.node).or_insert(at);
             }
@@ -117,21 +124,20 @@ impl Judge {
                     term_end,
                     is_over || is_declared,
                 );
+                // A grant that the client only assumed was never made.
+                let is_assumed = node == *client && is_over;
+                self.out.verdict.grants += u64::from(!is_assumed);
                 if let Some(state) = self.grants.get_mut(Grant(id)) {
                     state.token = token.map(|t| (t, id));
                     (state.expires, state.is_declared) = (*expires, is_declared);
-                    state.is_assumed = node == *client && is_over;
+                    state.is_assumed = is_assumed;
                 }
             }
             Testimony::Mint(grant, token) => self.mint(id, *grant, *token),
             Testimony::Extend(grant, term, expires, by) => {
                 self.extend(at, *grant, (*term, *expires), *by);
             }
-            Testimony::Expires(grant, expires) => {
-                if let Some(state) = self.grants.get_mut(*grant) {
-                    state.expires = *expires;
-                }
-            }
+            Testimony::Expires(grant, expires) => self.move_expiry(at, *grant, *expires),
             Testimony::Refuse(lock, client, Ask::Acquire, _) => self.failed(*lock, *client),
             // A majority lock has no single refusal. The client counts too few votes instead.
             Testimony::Count(lock, Ask::Acquire, _, _, None) => self.failed(*lock, node),
@@ -156,7 +162,7 @@ impl Judge {
                 self.answer(at, node, *lock, Ask::Acquire, Outcome::Refused);
             }
             Testimony::Doubt(lock, why) => self.doubt(id, at, node, *lock, *why),
-            Testimony::Begin(section) => _ = self.sections.state(*section),
+            Testimony::Begin(section) => self.begin_section(*section),
             &Testimony::Job { section, job, subject, writes } => {
                 self.name_job((id, at), section, Work { job, subject }, writes);
             }
@@ -216,7 +222,14 @@ pub struct Judge {
     behind: Table<(Section, u32), Vec<(CellId, u32)>>,
     /// The only cell that a section has read so far. Reading a single cell never does harm.
     looks: Table<Section, (CellId, u32)>,
-    attempts: Table<MsgId, Operation>,
+    /// The writes in flight to cells, each with its task's last read of that cell.
+    attempts: Table<MsgId, (Operation, Option<Basis>)>,
+    /// For each accepted write that follows a read of its cell, the event of that read.
+    bases: Table<EventId, EventId>,
+    /// The sections that turned the final condition true after the data had become inconsistent.
+    repairs: Vec<(EventId, Section)>,
+    /// Whether the final condition held at the last look. Only such a run looks.
+    did_final_hold: Option<bool>,
     serves: Table<EventId, (Operation, u32)>,
     /// Accepted writes that were stale, or came from a non-holder while another client held the
     /// lock.
@@ -260,11 +273,6 @@ impl Judge {
         self.sections.done()
     }
 
-    /// The counts so far. Harm is up to date. Durations and end-of-run figures are not.
-    pub fn so_far(&self) -> &Verdict {
-        &self.out.verdict
-    }
-
     fn grant(
         &mut self,
         grant: Grant,
@@ -282,7 +290,7 @@ impl Judge {
             // The client crashed or exited after sending the request.
             self.grants.bury(at, whose.1);
         }
-        self.out.verdict.grants += 1;
+
         self.grant_moments.push((at, whose.0));
         self.released.insert((whose.0, whose.1), false);
     }
@@ -304,6 +312,21 @@ impl Judge {
             let gone = self.released.get(&key).copied().unwrap_or(false);
             state.extend(term.map(|t| at.plus(t)), expires, !gone);
         }
+    }
+
+    /// A clock has changed. A grant that has lapsed without a report can come back to life.
+    fn move_expiry(&mut self, at: Micros, grant: Grant, expires: Option<Micros>) {
+        let Some(state) = self.grants.get_mut(grant) else { return };
+        state.expires = expires;
+        if !matches!(state.truth_end, Some((_, None))) || expires.is_some_and(|end| end <= at) {
+            return;
+        }
+        (state.truth_end, state.unnoticed) = (None, false);
+        let Judgement { verdict, findings, .. } = &mut self.out;
+        verdict.false_expiry -= u64::from(std::mem::take(&mut state.has_expired_falsely));
+        let is_broken = |finding: &mut Finding| matches!(finding, Finding::Broken { grant: of, .. } if *of == grant);
+        verdict.broken_promises -= findings.extract_if(.., is_broken).count() as u64;
+        self.grants.reopen(grant);
     }
 
     fn mint(&mut self, id: EventId, grant: Grant, token: Token) {
@@ -372,6 +395,9 @@ impl Judge {
         let sent_release = self.released.get(&(lock, client)).copied().unwrap_or(false);
         if matches!(why, TruthEnd::Expired(_)) && lives && !sent_release {
             self.out.verdict.false_expiry += 1;
+            if let Some(state) = self.grants.get_mut(grant) {
+                state.has_expired_falsely = true;
+            }
         }
     }
 
@@ -580,6 +606,8 @@ pub struct Setup {
     pub(crate) leaders: Vec<ProcId>,
     /// The accesses that begin a new round when this task of this client repeats them.
     pub(crate) openers: Vec<(ProcId, u16, Access)>,
+    /// The cells of which a client keeps two reads at once.
+    pub(crate) read_twice: Vec<(ProcId, CellId)>,
     /// The tables that a `locked` line names, each with its lock.
     pub(crate) lock_tables: Table<u16, LockId>,
     /// The locks that no lock service grants, so that only `locked` lines tell their holders.

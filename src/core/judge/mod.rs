@@ -8,10 +8,12 @@ mod conflict_graph;
 mod corruption;
 mod data;
 mod grants;
+mod harm;
 mod ids;
 #[expect(clippy::module_inception, reason = "a reader looks for `Judge` in judge.rs")]
 mod judge;
 mod own_event;
+mod question;
 mod queue_state;
 mod read_sets;
 mod report;
@@ -24,18 +26,22 @@ mod table_state;
 mod tasks;
 mod terms;
 mod testimony;
+mod transactions;
+mod undecided;
 mod verdict;
 mod work;
 
-pub use corruption::{Effect, Harm, History};
+pub use corruption::{Effect, History, Ruling};
 pub use data::Measure;
+pub use harm::Harm;
 pub(crate) use ids::Access;
 pub use ids::{CellId, Cells, Grant, LockId, RowId, Section, Targets, Token};
 pub(crate) use judge::Feed;
 pub use judge::{Hearing, Judge, Setup, judge};
 pub(crate) use own_event::RowDetail;
 pub use own_event::{EventMark, EventMeaning, EventSpec, MarkIcon, MarkTone, OwnEvent};
-pub(crate) use report::{Attempt, Report, RowChange, RowQuery, RowWrite};
+pub use question::Question;
+pub(crate) use report::{Attempt, Guards, Report, RowChange, RowQuery, RowWrite};
 pub use report::{SealedReport, WaitFor};
 pub use row_history::{CommittedChange, committed_changes};
 pub use spans::{Span, total, union, without};
@@ -44,6 +50,7 @@ pub use terms::{
     SessionState, TruthEnd, Unmet, Weight, Write,
 };
 pub use testimony::Testimony;
+pub(crate) use undecided::CalmRun;
 pub use verdict::{
     Finding, Interval, IntervalKind, Judgement, Metrics, Orphaned, Repeat, Stall, Verdict,
 };

@@ -152,7 +152,9 @@ impl OwnEvent {
     /// Whether a statement of this client fails in the event.
     pub fn is_failure_of(&self, client: ProcId) -> bool {
         match self.report.as_ref().map(|report| &*report.0) {
-            Some(Report::Fails(of) | Report::Sacrifices(of)) => *of == client,
+            Some(Report::Fails(of) | Report::Overflows(of) | Report::Sacrifices(of)) => {
+                *of == client
+            }
             Some(Report::Collides(..)) => self.client == Some(client),
             _ => false,
         }

@@ -3,7 +3,22 @@
 
 use super::ids::{CellId, Cells, Section};
 use super::terms::{Operation, Write};
-use crate::sim::{ProcId, Table};
+use crate::sim::{EventId, ProcId, Table};
+
+/// The last read of a cell that a task has finished, whether or not it succeeded.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Basis {
+    /// The event in which the read ended.
+    pub read: EventId,
+    pub seen: Seen,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Seen {
+    Version(u32),
+    /// The read failed, and its local still has this value.
+    Unread(i64),
+}
 
 /// A task's latest knowledge of a cell.
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +41,7 @@ struct ClientReads {
     /// The cells that influence a task's next write: those behind a rejection, and those the
     /// rejected section read.
     decided: Vec<(u16, Cells)>,
+    bases: Table<(u16, CellId), Basis>,
 }
 
 /// The knowledge of all tasks.
@@ -48,6 +64,22 @@ impl ReadSets {
         let Section { client, number, task } = op.section;
         let known = LastRead { task, cell: op.cell, version, section: number, written: false };
         self.keep(client, known);
+    }
+
+    pub fn set_basis(&mut self, section: Section, cell: CellId, basis: Basis) {
+        self.clients.entry(section.client).or_default().bases.insert((section.task, cell), basis);
+    }
+
+    pub fn basis(&self, op: &Operation) -> Option<Basis> {
+        self.clients.get(&op.section.client)?.bases.get(&(op.section.task, op.cell)).copied()
+    }
+
+    /// The versions that a section has read last.
+    pub fn of_section(&self, section: Section) -> impl Iterator<Item = (CellId, u32)> {
+        let known = self.clients.get(&section.client).into_iter().flat_map(|client| &client.known);
+        known
+            .filter(move |k| k.section == section.number && !k.written)
+            .map(|k| (k.cell, k.version))
     }
 
     /// Records an accepted write, but only for a cell that the task already knows. Writing a cell

@@ -33,6 +33,24 @@ pub(crate) struct RowQuery {
     pub filter: Option<Expr>,
     pub tested: u64,
     pub returned: u64,
+    /// The locals that get the result, as bits. 0 if it outlasts a later read into them.
+    pub into: u64,
+    /// The result depends on all matching rows, because the program counts or sorts them.
+    pub spans: bool,
+    pub guards: Guards,
+}
+
+/// The conditions that a program tests on a row that it has read, over the row's columns.
+/// `None` if it may use the row's values in any other way.
+#[derive(Clone, Default, PartialEq, Eq, Debug)]
+pub(crate) struct Guards(pub Option<Rc<[Expr]>>);
+
+impl Guards {
+    /// Whether the program would do the same for both states of the row.
+    pub fn agree(&self, old: Option<&[i64]>, new: Option<&[i64]>) -> bool {
+        let (Some(guards), Some(old), Some(new)) = (&self.0, old, new) else { return false };
+        guards.iter().all(|guard| (guard.eval(old) == 0) == (guard.eval(new) == 0))
+    }
 }
 
 /// A statement that inserts, updates or deletes.
@@ -46,6 +64,10 @@ pub(crate) struct RowWrite {
     pub relative: u64,
     /// The columns whose new value uses a local of the client.
     pub computed: u64,
+    /// The columns that it only adds to. The order of such statements does not matter.
+    pub additive: u64,
+    /// The columns from which it computes the others.
+    pub sources: u64,
     pub inserts: bool,
 }
 
@@ -90,6 +112,8 @@ pub(crate) enum Report {
     Discards(Vec<MsgId>),
     /// A client's statement fails, or gets no answer.
     Fails(ProcId),
+    /// A client's statement fails because a number is out of range.
+    Overflows(ProcId),
     /// The server ends a deadlock by failing this client's statement.
     Sacrifices(ProcId),
     /// A client's statement waits for a row or a session that these clients use.

@@ -14,8 +14,8 @@ struct Outdated {
     by: Section,
     event: EventId,
     columns: u64,
-    /// A cycle through this change has been reported.
-    is_reported: bool,
+    /// A cycle through this change has been reported, or would do no harm.
+    is_settled: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -28,12 +28,15 @@ struct RowRead {
     outdated: Vec<Outdated>,
     /// The task knows the row because it has reserved it.
     is_reservation: bool,
+    /// The task has read the table again. The read stays while a cycle can lead through its section.
+    is_past: bool,
 }
 
 impl RowRead {
     fn is_of_task(&self, query: &RowQuery) -> bool {
         let (own, other) = (self.query.section, query.section);
-        (own.client, own.task, self.query.table) == (other.client, other.task, query.table)
+        !self.is_past
+            && (own.client, own.task, self.query.table) == (other.client, other.task, query.table)
     }
 
     /// Applies a committed change of these columns.
@@ -61,6 +64,9 @@ impl RowRead {
             (None, Some(new)) if !is_own && matches(self.query.filter.as_ref(), new) => columns,
             (None, _) => 0,
         };
+        // Sums come out the same in any order, so they conflict only if they change a decision.
+        let is_harmless = affected & !change.write.additive == 0
+            && self.query.guards.agree(self.row.as_deref(), change.values.as_deref());
         if affected != 0 {
             self.outdated
                 .retain(|other| other.columns & !affected != 0 || other.by != query.section);
@@ -68,7 +74,7 @@ impl RowRead {
                 by: query.section,
                 event,
                 columns: affected,
-                is_reported: false,
+                is_settled: is_harmless,
             });
         }
     }
@@ -105,7 +111,17 @@ impl RowReads {
     pub fn read(&mut self, query: &RowQuery, row: Option<&[i64]>) {
         let columns = query.tested | query.returned;
         let key = row.map(|row| row[0]);
+        let current = self.reads.iter().filter(|read| !read.is_past);
+        let missed =
+            Vec::from_iter(current.flat_map(|read| &read.outdated).map(|change| change.by));
         self.reads.retain_mut(|read| {
+            read.is_past |= read.is_of_task(query)
+                && read.query.section != query.section
+                && query.returned != 0
+                && missed.contains(&read.query.section);
+            if read.is_past {
+                return missed.contains(&read.query.section);
+            }
             let is_declined_write = query.returned == 0 && read.row.is_some();
             if !read.is_of_task(query) || is_declined_write {
                 return true;
@@ -116,7 +132,14 @@ impl RowReads {
             read.query.section == query.section && (read.columns != 0 || read.row.is_none())
         });
         let (query, row) = (query.clone(), row.map(<[i64]>::to_vec));
-        let mut read = RowRead { query, row, columns, outdated: Vec::new(), is_reservation: false };
+        let mut read = RowRead {
+            query,
+            row,
+            columns,
+            outdated: Vec::new(),
+            is_reservation: false,
+            is_past: false,
+        };
         if let (Some(snapshot), Some(commits)) = (read.query.snapshot, &self.commits) {
             for unseen in &commits[commits.partition_point(|commit| commit.committed < snapshot)..]
             {
@@ -136,7 +159,14 @@ impl RowReads {
         self.reads.retain(|read| !(read.is_reservation && read.is_of_task(&query)));
         if is_reservation {
             let (row, outdated) = (change.values.clone(), Vec::new());
-            self.reads.push(RowRead { query, row, columns: u64::MAX, outdated, is_reservation });
+            self.reads.push(RowRead {
+                query,
+                row,
+                columns: u64::MAX,
+                outdated,
+                is_reservation,
+                is_past: false,
+            });
         }
     }
 
@@ -191,14 +221,14 @@ impl RowReads {
                 .filter(|read| !read.is_reservation && Some(&read.query.section) == path.last());
             for next in reads
                 .flat_map(|read| &read.outdated)
-                .filter(|next| next.columns != 0 && !next.is_reported)
+                .filter(|next| next.columns != 0 && !next.is_settled)
             {
                 let missed = first.unwrap_or(next.event);
                 if next.by == start {
                     // Each further write of the section would find the same cycle.
                     let own = self.reads.iter_mut().filter(|read| read.query.section == start);
                     own.flat_map(|read| &mut read.outdated)
-                        .for_each(|other| other.is_reported |= other.event == missed);
+                        .for_each(|other| other.is_settled |= other.event == missed);
                     return Some((path, missed));
                 }
                 if !seen.contains(&next.by) {

@@ -1,6 +1,6 @@
 //! Tracks sections, their writes and when they settle. A section is one attempt at a unit of work.
 
-use super::ids::{Access, Section, Targets};
+use super::ids::{Access, CellId, Cells, Section, Targets};
 use super::terms::SectionEnd;
 use super::work::Work;
 use crate::sim::Table;
@@ -11,6 +11,7 @@ pub(super) struct WriteState {
     pub is_applied: bool,
     /// The write only reserves a row, so it is no part of the update.
     pub is_reservation: bool,
+    round: u32,
 }
 
 #[derive(Clone, Default, Debug)]
@@ -25,6 +26,11 @@ pub(super) struct SectionState {
     pub in_flight: u32,
     /// The accesses of the present round whose repetition begins the next.
     pub openers: Vec<Access>,
+    pub round: u32,
+    /// The cells that the section has sent a write to.
+    pub cells: Cells,
+    /// The version of the first read of each cell that the program reads twice, and keeps.
+    pub first_looks: Table<CellId, u32>,
     /// The work that the section's next write performs.
     pub performs: Option<Work>,
     /// The section performed its named job.
@@ -68,6 +74,26 @@ impl SectionState {
             && !self.lacks_a_write()
     }
 
+    /// Whether the section is torn only if all rounds of its loop are one update.
+    pub fn has_only_whole_rounds(&self) -> bool {
+        let is_split = |one: &WriteState| {
+            self.writes
+                .values()
+                .any(|other| other.round == one.round && other.is_applied != one.is_applied)
+        };
+        let is_in_round = self.writes.values().last().is_some_and(|last| last.is_applied);
+        let is_cut_in_round = is_in_round && self.is_cut() && self.to_come != Targets::NONE;
+        !self.uses.0 && !is_cut_in_round && !self.writes.values().any(is_split)
+    }
+
+    /// Whether both sections write one cell, or one table.
+    pub fn shares_data_with(&self, other: &SectionState) -> bool {
+        let meets = |one: &WriteState| {
+            other.writes.values().any(|two| one.target.without(Targets::CELLS).meets(two.target))
+        };
+        self.cells.iter().any(|cell| other.cells.has(cell)) || self.writes.values().any(meets)
+    }
+
     fn turns_out_torn(&self) -> bool {
         if self.has_applied() {
             return self.lacks_a_write();
@@ -86,6 +112,10 @@ pub(super) struct Sections {
 }
 
 impl Sections {
+    pub fn get(&self, section: Section) -> Option<&SectionState> {
+        self.all.get(&section.by_age())
+    }
+
     pub fn state(&mut self, section: Section) -> &mut SectionState {
         let unsettled = &mut self.unsettled;
         self.all.entry(section.by_age()).or_insert_with(|| {
@@ -111,6 +141,7 @@ impl Sections {
             target,
             is_applied: false,
             is_reservation: false,
+            round: state.round,
         });
         state.to_come = to_come;
         state.in_flight += 1;

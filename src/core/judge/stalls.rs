@@ -3,8 +3,9 @@
 use super::ids::LockId;
 use super::report::WaitFor;
 use super::terms::Ask;
+use super::testimony::Testimony;
 use super::verdict::Stall;
-use crate::sim::{ConnId, Micros, ProcId, Set, Table};
+use crate::sim::{ConnId, Event, Micros, ProcId, Set, Table, What};
 
 /// A client is stalled after this many failed attempts, unless a holder finished its work
 /// meanwhile.
@@ -23,9 +24,16 @@ pub(super) struct RowWait {
     pub is_for_pool: bool,
     from: Micros,
     failures: u32,
+    /// How many of them were waits that ran out of time.
+    timeouts: u32,
 }
 
 impl RowWait {
+    /// Whether the client has given up on a row several times.
+    pub fn has_timed_out(&self) -> bool {
+        self.timeouts >= ROUNDS && !self.is_for_pool
+    }
+
     pub fn is_repeated(&self) -> bool {
         self.failures >= ROUNDS
     }
@@ -74,9 +82,30 @@ pub(super) struct Progress {
     effects: Table<ProcId, Micros>,
     /// Until when each client computes.
     busy: Table<ProcId, Micros>,
+    /// When each client last read a cell or a table.
+    pub last_reads: Table<ProcId, Micros>,
+    /// When a fault last began or ended.
+    pub last_fault: Micros,
+    /// How often each client's writes have failed their own condition.
+    pub declines: Table<ProcId, u32>,
+    /// How many attempts each client has won since it last computed, without a sign that it uses them.
+    pub unused_wins: Table<ProcId, u32>,
 }
 
 impl Progress {
+    pub fn follow_faults(&mut self, event: &Event<Testimony>) {
+        use What::{Crash, Cut, Fault, Halt, Heal, PauseTask, Restart, Resume, ResumeTask};
+        if let Halt(..) | Resume | PauseTask(..) | ResumeTask(_) | Crash(_) | Restart | Cut(_)
+        | Heal(_) | Fault(..) = event.what
+        {
+            self.last_fault = event.at;
+        }
+    }
+
+    pub fn declined(&mut self, client: ProcId) {
+        *self.declines.entry(client).or_default() += 1;
+    }
+
     /// Records a failed acquire.
     pub fn failed(&mut self, client: ProcId, lock: LockId, since: Micros) {
         let (wanted, tries, _) = self.vain.entry(client).or_insert((lock, 0, since));
@@ -108,6 +137,7 @@ impl Progress {
     pub fn got(&mut self, client: ProcId, lock: LockId) {
         self.any = true;
         self.won.remove(&(client, lock));
+        self.unused_wins.remove(&client);
         self.looks.remove(&client);
         self.held.retain(|h| (h.0, h.1) != (lock, client));
         self.held.push((lock, client, true));
@@ -206,6 +236,7 @@ impl Progress {
 
     pub fn computes(&mut self, client: ProcId, until: Micros) {
         self.busy.insert(client, until);
+        self.unused_wins.remove(&client);
     }
 
     pub fn is_busy(&self, client: ProcId, at: Micros) -> bool {
@@ -215,7 +246,8 @@ impl Progress {
     fn row_wait(&mut self, at: Micros, client: ProcId, blockers: Vec<ProcId>) -> &mut RowWait {
         let index = self.row_waits.iter().position(|wait| wait.client == client);
         let earlier = index.map(|index| self.row_waits.remove(index));
-        let (since, failures) = earlier.map_or((at, 0), |wait| (wait.since, wait.failures));
+        let (since, failures, timeouts) =
+            earlier.map_or((at, 0, 0), |wait| (wait.since, wait.failures, wait.timeouts));
         let last = self.row_waits.len();
         self.row_waits.push(RowWait {
             client,
@@ -225,6 +257,7 @@ impl Progress {
             is_for_pool: false,
             from: at,
             failures,
+            timeouts,
         });
         &mut self.row_waits[last]
     }
@@ -257,7 +290,7 @@ impl Progress {
     pub fn give_up(&mut self, at: Micros, client: ProcId) -> Option<u64> {
         let wait = self.row_waits.iter_mut().find(|wait| wait.client == client)?;
         wait.conn.take()?;
-        wait.failures += 1;
+        (wait.failures, wait.timeouts) = (wait.failures + 1, wait.timeouts + 1);
         Some(at.since(wait.from).0)
     }
 

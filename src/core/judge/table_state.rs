@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::ids::{CellId, RowId, Section};
 use super::report::{RowChange, RowWrite};
 use super::row_reads::RowReads;
+use super::transactions::Transactions;
 use super::work::Work;
 use crate::sim::{ConnId, EventId, Micros, MsgId, ProcId, Set};
 
@@ -27,10 +28,11 @@ pub(super) struct Reservation {
     pub stopped: Option<EventId>,
 }
 
-/// A job looked for its row before the insert had committed.
+/// A statement found no row, because a matching one was not yet committed when it began.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct EarlyLookup {
-    pub work: Work,
+    /// The job that asked for the row by its `id`, and so expected it to exist.
+    pub work: Option<Work>,
     pub client: ProcId,
     pub row: RowId,
     pub inserter: Section,
@@ -42,6 +44,7 @@ pub(super) struct EarlyLookup {
 pub(super) struct LateRow {
     pub row: RowId,
     pub event: EventId,
+    pub committed: Micros,
     pub writer: Section,
     pub waiter: ProcId,
     /// The statement's section, once the statement has matched nothing although this row matches.
@@ -53,6 +56,9 @@ pub(super) struct TableState {
     /// The tables' first rows are in the ledger.
     pub are_queued: bool,
     pub reads: RowReads,
+    pub transactions: Transactions,
+    /// Some corruption concerns rows.
+    pub has_cycle: bool,
     pub restarted: Set<ProcId>,
     pub uncommitted: Vec<(ConnId, EventId, RowChange)>,
     pub early_lookups: Vec<EarlyLookup>,

@@ -23,6 +23,14 @@ pub(super) struct TaskState {
     pub batch: Vec<Work>,
     /// The work that the task named last.
     pub named: Option<Work>,
+    /// The task's latest section.
+    pub section: Option<Section>,
+    /// The task has named a job with a write to follow, and has done nothing since.
+    pub has_just_named: bool,
+    /// The section in which an attempt at the named work has failed.
+    pub failed_attempt: Option<Section>,
+    /// The latest section that had a write applied.
+    pub has_written_in: Option<Section>,
     /// A call failed or a section was cut short, and nothing has succeeded since.
     pub has_failed: bool,
     /// The event at which a write failed, unless a later one has succeeded.
@@ -40,6 +48,7 @@ impl TaskState {
     /// Ends the attempt at the named work.
     pub fn conclude_job(&mut self, ledger: &mut Ledger) {
         let named = self.named.take();
+        self.failed_attempt = None;
         self.conclude(named, ledger);
     }
 
@@ -51,6 +60,11 @@ impl TaskState {
         for message in std::mem::take(&mut self.batch) {
             self.conclude(Some(message), ledger);
         }
+    }
+
+    /// Whether a later section has written. A failure of this one then no longer matters.
+    pub fn is_past(&self, section: Section) -> bool {
+        self.has_written_in > Some(section)
     }
 
     /// A write was applied, or its own condition found that there was nothing to do.

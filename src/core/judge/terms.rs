@@ -223,6 +223,8 @@ pub struct Write {
     pub value: i64,
     /// Another write of this section is still to come in the program.
     pub more: bool,
+    /// If the write gets no answer, the program reads the cell again to retry it.
+    pub retry_reads: bool,
     /// The tables and queues that the section still has to write.
     pub then: Targets,
     /// The cells that its value and its condition were computed from.

@@ -14,7 +14,7 @@
 
 use std::rc::Rc;
 
-use super::ids::{Grant, LockId, Section, Token};
+use super::ids::{CellId, Grant, LockId, Section, Token};
 use super::own_event::{EventMeaning, OwnEvent};
 use super::terms::{
     Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,
@@ -130,7 +130,8 @@ pub enum Testimony {
     /// copy.
     Reject(Operation, Option<(Write, MsgId)>, Rejection),
     /// A client consumes the answer to a write or a claim, or a refusal, or gives up waiting.
-    Told(Section, Outcome),
+    /// A failed read also has its cell, and the value that its local keeps.
+    Told(Section, Outcome, Option<(CellId, i64)>),
     /// A server takes a new role.
     Stand(ServerRole),
     /// A majority of servers has logged the entry with this number, which commits it. The ballot
@@ -405,7 +406,7 @@ impl Testimony {
                 [other, own.value.unwrap_or(0), own.span.map_or(-1, |span| span.0 as i64)]
             }
             Testimony::Answer(_, ask, o) => [*ask as i64, outcome(*o), 0],
-            Testimony::Told(section, o) => [i64::from(section.number), outcome(*o), 0],
+            Testimony::Told(section, o, _) => [i64::from(section.number), outcome(*o), 0],
             Testimony::Ask { ask, first, .. } => [*ask as i64, i64::from(*first), 0],
             Testimony::Session(state) => [*state as i64, 0, 0],
             Testimony::Check(_, holds) => [i64::from(*holds), 0, 0],

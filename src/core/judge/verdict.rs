@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::ids::{Grant, LockId, Section, Token};
+use super::question::Question;
 use super::terms::Mode;
 use super::work::{Subject, Work};
 use crate::sim::{EventId, Micros, ProcId};
@@ -65,6 +66,8 @@ pub struct Verdict {
     pub stalled: u64,
     /// Renewals whose OK was not consumed within the request's time-out.
     pub renewal_failures: Option<u64>,
+    /// Open questions, and arithmetic errors. A run with one is no pass.
+    pub undecided: u64,
 }
 
 /// The costs of a run.
@@ -231,21 +234,6 @@ pub enum Finding {
 }
 
 impl Finding {
-    /// Whether the finding is harm rather than an order fact.
-    pub fn is_harm(&self) -> bool {
-        matches!(
-            self,
-            Finding::Corruption { .. }
-                | Finding::LostUpdate { .. }
-                | Finding::Torn { .. }
-                | Finding::InvariantBroken { .. }
-                | Finding::FinalBroken { .. }
-                | Finding::Duplicate { .. }
-                | Finding::Missed { .. }
-                | Finding::LostCommit { .. }
-        )
-    }
-
     /// The event that shows the finding.
     pub fn event(&self) -> EventId {
         match self {
@@ -293,28 +281,14 @@ pub struct Judgement {
     pub unmade: Vec<(ProcId, EventId)>,
     /// The variables of the scenario's conditions at the end: [`super::Judge::values`].
     pub values: Vec<i64>,
-}
-
-impl Verdict {
-    /// Whether the data was harmed. Missed work leaves the data as it was, so it does not count.
-    pub fn harmed(&self) -> bool {
-        self.harm().contains(&true) || self.lost_commits > 0 || self.final_broken > Some(0)
-    }
-
-    /// The kinds of harm that occurred: one flag for each of [`Verdict::HARMS`].
-    pub fn harm(&self) -> [bool; 5] {
-        [
-            self.corruption > 0,
-            self.lost_updates > 0,
-            self.torn_sections > 0,
-            self.invariant_broken.unwrap_or(0) > 0,
-            self.duplicate_work.unwrap_or(0) > 0,
-        ]
-    }
-
-    /// The keys of the figures that count harm.
-    pub const HARMS: [&'static str; 5] =
-        ["corruption", "lost_updates", "torn_sections", "invariant_broken", "duplicate_work"];
+    /// What the run leaves open.
+    pub questions: Vec<Question>,
+    /// The first division by zero or overflow in a program or its SQL.
+    pub arithmetic_error: Option<EventId>,
+    /// The clients that count as stalled if they do better in the run without faults.
+    pub(crate) suspects: Vec<(ProcId, Stall)>,
+    /// The clients that have had an effect lately.
+    pub(crate) working: Vec<ProcId>,
 }
 
 impl Verdict {
@@ -348,6 +322,7 @@ impl Verdict {
             ("orphan_us", self.orphan_us.into()),
             ("stalled", self.stalled.into()),
             ("renewal_failures", self.renewal_failures),
+            ("undecided", self.undecided.into()),
         ]
     }
 }

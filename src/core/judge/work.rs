@@ -64,10 +64,12 @@ pub(crate) struct Duty {
 pub(crate) struct Ahead {
     /// Each job with its subject, if that is known before the run.
     pub jobs: Vec<(u16, Option<i64>)>,
-    /// A client can still poll a message or pick a row.
-    pub polls: bool,
     /// A client can still reach a loop that does work.
     pub serves: bool,
+    /// The clients that can still poll a message or pick a row.
+    pub pollers: Vec<ProcId>,
+    /// Nothing is due any more, so whoever waits does so for ever.
+    pub is_stuck: bool,
     /// The consumers that wait for their next message.
     pub idle: Vec<ProcId>,
     /// The clients whose main task waits for a notification.

@@ -24,7 +24,7 @@ pub const VERSION: u32 = 1;
 /// Raise it whenever the same scenario, edits and seed produce a different record. Examples are
 /// changes to event order, times, system or resource rules, and random draws. Texts, pictures and
 /// verdicts do not count. Neither do features that no earlier link could express.
-pub const RULES: u32 = 9;
+pub const RULES: u32 = 10;
 
 /// The edition of every lesson file, link and piece of saved work that names none.
 pub const FIRST_EDITION: u32 = 1;

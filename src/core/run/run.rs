@@ -98,7 +98,7 @@ impl Run {
         let end = world.now();
         let judge = Judge::after(&record.events, &compiled.setup);
         let maybe_locks = judge.maybe_locks();
-        let judgement = judge.finish(end, &compiled.ahead(&world));
+        let judgement = compiled.finish(judge, &world);
         let edit_events = world.used_edits().to_vec();
         let is_set = |i: usize| matches!(compiled.edits[i].setting(), Some((_, _, None)));
         let unused_edits =

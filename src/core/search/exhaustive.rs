@@ -18,11 +18,10 @@ use std::rc::Rc;
 
 use super::fingerprint::Fingerprint;
 use super::reorderings::{PausedWorld, Scan};
-use super::schedules::{
-    CheckResult, PauseOutcome, ScannedPlace, Schedule, SearchGoal, TriedSchedule,
-};
+use super::schedules::{CheckResult, ScannedPlace, Schedule, SearchGoal, TriedSchedule};
 use crate::run::{Compiled, Edit, Names, ScenarioError};
-use crate::sim::{Discard, Execution, Micros, Set, sort};
+use crate::sim::{Discard, Execution, Micros, Set, World, sort};
+use crate::systems::Locks;
 
 /// A callback that compiles the scenario with the given edits.
 pub type Compile<'s> = dyn Fn(&[String]) -> Result<Compiled, Vec<ScenarioError>> + 's;
@@ -261,9 +260,9 @@ impl ExhaustiveSearch {
 
     /// Judges the run without a pause under the check of a row.
     fn judge_plain(&mut self, row: usize) {
-        let (sink, end) = heard(&self.worlds[row].1);
-        let harm = sink.harm();
-        self.rows[row].plain = Some(PauseOutcome { harm, met: self.aim.is_met(harm, sink, end) });
+        let compiled = &self.worlds[row].1;
+        let (sink, world) = heard(compiled);
+        self.rows[row].plain = Some(self.aim.outcome(&sink.finish(compiled, &world)));
         self.runs += 1;
     }
 
@@ -366,7 +365,7 @@ impl ExhaustiveSearch {
         let mut tried = TriedSchedule { outcomes: Vec::new(), work: 0 };
         for (still, world) in self.stills.iter_mut().zip(worlds) {
             let mut before = 0;
-            let (sink, end) = match still {
+            let (sink, ended) = match still {
                 Some(still) => {
                     let back = still.from.plus(length);
                     still.go_to(back);
@@ -376,16 +375,15 @@ impl ExhaustiveSearch {
                 None => heard(&world.1),
             };
             tried.work += u64::from(sink.heard() - before);
-            let harm = sink.harm();
-            tried.outcomes.push(PauseOutcome { harm, met: self.aim.is_met(harm, sink, end) });
+            tried.outcomes.push(self.aim.outcome(&sink.finish(&world.1, &ended)));
         }
         tried
     }
 
     /// Counts the outcome of the next schedule. Past the budget, the search skips the others.
     pub fn add_tried(&mut self, tried: TriedSchedule) {
-        for (row, PauseOutcome { harm, met }) in self.rows.iter_mut().zip(tried.outcomes) {
-            row.count(self.tried, harm, met);
+        for (row, outcome) in self.rows.iter_mut().zip(tried.outcomes) {
+            row.count(self.tried, outcome);
             self.runs += 1;
         }
         self.work += tried.work;
@@ -398,11 +396,11 @@ impl ExhaustiveSearch {
 }
 
 /// Runs and judges the scenario without a pause.
-fn heard(compiled: &Compiled) -> (Fingerprint, Micros) {
+fn heard(compiled: &Compiled) -> (Fingerprint, World<Locks>) {
     let mut world = compiled.world();
     let mut sink = Fingerprint::new(compiled.plan.procs.len(), Some(&compiled.setup));
     world.run(&mut sink);
-    (sink, world.now())
+    (sink, world)
 }
 
 /// The edits to keep: all except process stops and the settings that the search varies.

@@ -3,8 +3,8 @@
 
 use super::mix::Mix;
 use crate::judge::{Judge, Judgement, Setup, Testimony};
-use crate::run::event;
-use crate::sim::{Event, EventId, MessageInfo, Micros, MsgId, ProcId, Sink, What};
+use crate::run::{Compiled, event};
+use crate::sim::{Event, EventId, MessageInfo, MsgId, ProcId, Sink, What, World};
 use crate::systems::{Body, Locks};
 
 /// A sink that fingerprints the event order at each node and at the judge. It can also judge the
@@ -52,14 +52,9 @@ impl Fingerprint {
         self.next
     }
 
-    /// The kinds of harm so far.
-    pub fn harm(&self) -> [bool; 5] {
-        self.judge.as_ref().map(|j| j.so_far().harm()).unwrap_or_default()
-    }
-
-    /// Finishes the run and returns its judgement.
-    pub fn close(self, end: Micros) -> Judgement {
-        self.judge.map(|j| j.close(end)).unwrap_or_default()
+    /// The judgement of a world that has run to its end.
+    pub fn finish(self, compiled: &Compiled, world: &World<Locks>) -> Judgement {
+        self.judge.map(|judge| compiled.finish(judge, world)).unwrap_or_default()
     }
 }
 

@@ -81,13 +81,13 @@ impl PausedWorld {
         self.sink.heard()
     }
 
-    /// Runs a copy that resumes at `back`, and returns its sink and end time. `back` must not
+    /// Runs a copy that resumes at `back`, and returns its sink and its world. `back` must not
     /// precede the time passed to `go_to`.
-    pub fn hear(&self, back: Micros) -> (Fingerprint, Micros) {
+    pub fn hear(&self, back: Micros) -> (Fingerprint, World<Locks>) {
         let (mut world, mut sink) =
             (self.world.clone().resuming_at(self.who, back), self.sink.clone());
         world.run(&mut sink);
-        (sink, world.now())
+        (sink, world)
     }
 
     /// Like `hear`, but traces every queue entry that was handled or still pending at the end.

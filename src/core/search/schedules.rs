@@ -1,7 +1,6 @@
 //! What the exhaustive search looks for and finds: goals, schedules and their counts.
 
-use super::fingerprint::Fingerprint;
-use crate::judge::Verdict;
+use crate::judge::{Harm, Judgement, Verdict};
 use crate::sim::Micros;
 
 /// The outcome that the search looks for in each run.
@@ -36,11 +35,21 @@ impl SearchGoal {
         }
     }
 
-    pub(super) fn is_met(self, harm: [bool; 5], sink: Fingerprint, end: Micros) -> bool {
-        match self {
-            SearchGoal::Harm => harm.contains(&true),
-            SearchGoal::Corruption => harm[0],
-            SearchGoal::Overlap | SearchGoal::Stall => self.is_met_by(&sink.close(end).verdict),
+    /// Whether a run leaves open if it meets the goal.
+    pub fn is_left_open_by(self, judgement: &Judgement) -> bool {
+        let is_decided = match self {
+            SearchGoal::Harm | SearchGoal::Corruption => judgement.decides_harm(),
+            SearchGoal::Overlap => judgement.arithmetic_error.is_none(),
+            SearchGoal::Stall => judgement.decides_progress(),
+        };
+        !is_decided && !self.is_met_by(&judgement.verdict)
+    }
+
+    pub(super) fn outcome(self, judgement: &Judgement) -> PauseOutcome {
+        PauseOutcome {
+            harm: Harm::ALL.map(|harm| judgement.verdict.has(harm)),
+            met: self.is_met_by(&judgement.verdict),
+            is_undecided: self.is_left_open_by(judgement),
         }
     }
 }
@@ -68,25 +77,29 @@ pub struct CheckResult {
     pub plain: Option<PauseOutcome>,
     /// How many schedules did harm.
     pub harmful: usize,
-    /// How many schedules caused each of [`Verdict::HARMS`].
-    pub kinds: [usize; 5],
+    /// How many schedules caused each of [`Harm::ALL`].
+    pub kinds: [usize; Harm::ALL.len()],
     /// How many schedules met the aim.
     pub met: usize,
     /// The first schedule that did harm.
     pub first: Option<usize>,
     /// The first schedule for each kind of harm.
-    pub firsts: [Option<usize>; 5],
+    pub firsts: [Option<usize>; Harm::ALL.len()],
     /// The first schedule that met the aim.
     pub first_met: Option<usize>,
+    /// The first schedule that leaves open whether it meets the aim.
+    pub first_undecided: Option<usize>,
 }
 
 /// The outcome of one run.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct PauseOutcome {
-    /// Whether the run causes each of [`Verdict::HARMS`].
-    pub harm: [bool; 5],
+    /// Whether the run causes each of [`Harm::ALL`].
+    pub harm: [bool; Harm::ALL.len()],
     /// Whether the run meets the aim.
     pub met: bool,
+    /// Whether the run leaves that open.
+    pub is_undecided: bool,
 }
 
 /// The schedules of one instruction, and what it took to find them.
@@ -106,7 +119,12 @@ pub struct TriedSchedule {
 }
 
 impl CheckResult {
-    pub(super) fn count(&mut self, index: usize, harm: [bool; 5], met: bool) {
+    pub(super) fn count(
+        &mut self,
+        index: usize,
+        PauseOutcome { harm, met, is_undecided }: PauseOutcome,
+    ) {
+        self.first_undecided = self.first_undecided.or(is_undecided.then_some(index));
         let each = self.kinds.iter_mut().zip(&mut self.firsts).zip(harm);
         for ((count, first), _) in each.filter(|(_, harmed)| *harmed) {
             *count += 1;

@@ -1,14 +1,13 @@
-//! Parses and evaluates the integer expressions of programs and invariants.
+//! Parses the integer expressions of programs and invariants.
 //! Examples: `balance - 10`, `X + Y + taken == 100`.
 
-use super::rng::{Purpose, keyed, up_to};
 use super::scanner::{Lexeme, LineError, Scanner};
 use super::suggestions::instead;
 use super::time::Micros;
 
 /// An integer expression whose variable names are resolved to indices.
 ///
-/// Arithmetic saturates at the 64-bit limits. A comparison gives 1 for true and 0 for false.
+/// A comparison gives 1 for true and 0 for false. As in Python, `and` and `or` give an operand.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Expr {
     /// A literal.
@@ -81,20 +80,6 @@ impl Function {
     fn of(self, a: Expr, b: Expr) -> Expr {
         Expr::Call(self, Box::new(a), Box::new(b))
     }
-
-    fn eval(self, a: i64, b: i64) -> i64 {
-        match self {
-            Function::Divide | Function::Remainder if b == 0 => 0,
-            Function::Divide => a.saturating_div(b),
-            Function::Remainder => a.wrapping_rem(b),
-            Function::Power if b < 0 => 0,
-            // Beyond 63, only the exponent's parity matters.
-            Function::Power => a.saturating_pow(b.min(64 + b % 2) as u32),
-            Function::Min => a.min(b),
-            Function::Max => a.max(b),
-            Function::Length => a.saturating_mul(b).max(0),
-        }
-    }
 }
 
 /// Whether a program can call a function of this name within an expression.
@@ -146,6 +131,13 @@ impl Expr {
         }
     }
 
+    /// Whether `is_wanted` holds for the index of any variable.
+    pub fn has_place(&self, is_wanted: &dyn Fn(usize) -> bool) -> bool {
+        let mut has_it = false;
+        self.places(&mut |place| has_it |= is_wanted(place));
+        has_it
+    }
+
     /// The index of the leftmost variable, if any.
     pub fn first_var(&self) -> Option<usize> {
         let mut first = None;
@@ -173,60 +165,19 @@ impl Expr {
     /// A copy with the known variables replaced by their values.
     #[must_use]
     pub fn bound(&self, known: &dyn Fn(usize) -> Option<i64>) -> Expr {
+        self.replaced(&|place| known(place).map_or(Expr::Var(place), Expr::Const))
+    }
+
+    /// The same expression with something else for each variable.
+    pub(crate) fn replaced(&self, by: &dyn Fn(usize) -> Expr) -> Expr {
         match self {
             Expr::Const(_) | Expr::WallClock => self.clone(),
-            Expr::Var(place) => known(*place).map_or(Expr::Var(*place), Expr::Const),
-            Expr::Not(inner) => Expr::Not(Box::new(inner.bound(known))),
-            Expr::Binary(op, a, b) => binary(*op, a.bound(known), b.bound(known)),
-            Expr::Call(function, a, b) => function.of(a.bound(known), b.bound(known)),
+            Expr::Var(place) => by(*place),
+            Expr::Not(inner) => Expr::Not(Box::new(inner.replaced(by))),
+            Expr::Binary(op, a, b) => binary(*op, a.replaced(by), b.replaced(by)),
+            Expr::Call(function, a, b) => function.of(a.replaced(by), b.replaced(by)),
             Expr::Random(parts) => {
-                let [a, b, key] = &**parts;
-                Expr::Random(Box::new([a.bound(known), b.bound(known), key.bound(known)]))
-            }
-        }
-    }
-
-    /// Evaluates the expression over `vars`. An index out of range and the clock read as 0.
-    pub fn eval(&self, vars: &[i64]) -> i64 {
-        self.value(vars, true)
-    }
-
-    /// Like `eval`, but each `random(a, b)` gives its greatest number.
-    pub(crate) fn eval_without_luck(&self, vars: &[i64]) -> i64 {
-        self.value(vars, false)
-    }
-
-    fn value(&self, vars: &[i64], draws: bool) -> i64 {
-        let value = |expr: &Expr| expr.value(vars, draws);
-        match self {
-            Expr::Const(n) => *n,
-            Expr::Var(place) => vars.get(*place).copied().unwrap_or(0),
-            Expr::Not(inner) => i64::from(value(inner) == 0),
-            Expr::WallClock => 0,
-            Expr::Call(function, a, b) => function.eval(value(a), value(b)),
-            Expr::Random(parts) => {
-                let (a, b) = (value(&parts[0]), value(&parts[1]));
-                if !draws {
-                    return a.max(b);
-                }
-                let bits = keyed(value(&parts[2]).cast_unsigned(), Purpose::Backoff, 0, 0);
-                a.min(b).saturating_add_unsigned(up_to(bits, a.abs_diff(b)))
-            }
-            Expr::Binary(op, left, right) => {
-                let (l, r) = (value(left), value(right));
-                match op {
-                    Binary::Add => l.saturating_add(r),
-                    Binary::Sub => l.saturating_sub(r),
-                    Binary::Mul => l.saturating_mul(r),
-                    Binary::Equal => i64::from(l == r),
-                    Binary::Unequal => i64::from(l != r),
-                    Binary::Less => i64::from(l < r),
-                    Binary::LessEqual => i64::from(l <= r),
-                    Binary::Greater => i64::from(l > r),
-                    Binary::GreaterEqual => i64::from(l >= r),
-                    Binary::And => i64::from(l != 0 && r != 0),
-                    Binary::Or => i64::from(l != 0 || r != 0),
-                }
+                Expr::Random(Box::new(parts.each_ref().map(|part| part.replaced(by))))
             }
         }
     }
@@ -278,6 +229,11 @@ pub(crate) const COMPARISONS: &[(&str, Binary)] = &[
     (">", Binary::Greater),
 ];
 
+/// `not` binds between `and` and the comparisons.
+const COMPARING: usize = 2;
+/// The middle of `a < b < c` is copied. Nested chains would double in size without this limit.
+const LARGEST_MIDDLE: u64 = 64;
+
 const LEVELS: [&[(&str, Binary)]; 5] = [
     &[("or", Binary::Or)],
     &[("and", Binary::And)],
@@ -312,6 +268,9 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
         let Some(operators) = LEVELS.get(level) else {
             return self.operand();
         };
+        if level == COMPARING {
+            return self.comparisons();
+        }
         let divides = level + 1 == LEVELS.len() && self.grammar != Grammar::Plain;
         let mut left = self.level(level + 1)?;
         loop {
@@ -331,11 +290,39 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
         }
     }
 
-    fn operand(&mut self) -> Result<Expr, LineError> {
+    /// Parses `not a == b` as `not (a == b)`, and `a < b < c` as `a < b and b < c`.
+    fn comparisons(&mut self) -> Result<Expr, LineError> {
+        if self.scanner.accept("not") {
+            self.descend()?;
+            let inner = self.comparisons()?;
+            self.depth -= 1;
+            return Ok(Expr::Not(Box::new(inner)));
+        }
+        let (mut left, mut chain) = (self.level(COMPARING + 1)?, None);
+        while let Some((_, operator)) = COMPARISONS.iter().find(|own| self.scanner.accept(own.0)) {
+            if chain.is_some() && left.cost() > LARGEST_MIDDLE {
+                return Err(self.scanner.expected("a shorter chain; join comparisons with `and`"));
+            }
+            let right = self.level(COMPARING + 1)?;
+            let link = binary(*operator, std::mem::replace(&mut left, right.clone()), right);
+            chain = Some(match chain {
+                Some(earlier) => binary(Binary::And, earlier, link),
+                None => link,
+            });
+        }
+        Ok(chain.unwrap_or(left))
+    }
+
+    fn descend(&mut self) -> Result<(), LineError> {
         self.depth += 1;
         if self.depth > DEEPEST {
             return Err(self.scanner.expected("an expression that nests less deeply"));
         }
+        Ok(())
+    }
+
+    fn operand(&mut self) -> Result<Expr, LineError> {
+        self.descend()?;
         let mut expr = self.operand_inner()?;
         if self.grammar != Grammar::Plain
             && self.scanner.peek_second() == "*"
@@ -429,8 +416,8 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
             let inner = self.operand()?;
             return Ok(Expr::Binary(Binary::Sub, Box::new(Expr::Const(0)), Box::new(inner)));
         }
-        if self.scanner.accept("not") {
-            return Ok(Expr::Not(Box::new(self.operand()?)));
+        if token.text == "not" {
+            return Err(self.scanner.expected("a value; after an operator, write `(not …)`"));
         }
         if token.text.starts_with(|c: char| c.is_ascii_digit()) {
             return self.number(token);

@@ -47,6 +47,10 @@ impl<D: Domain> World<D> {
             if self.kernel.budget.is_spent() {
                 return self.limit(p, Limit::Budget, sink);
             }
+            if let Err(error) = line.check(&self.kernel.procs[usize::from(p.0)].locals) {
+                let (task, pc) = (task as u16, pc as u16);
+                return self.limit(p, Limit::Arithmetic { error, task, pc }, sink);
+            }
             let first = EventId(self.kernel.next_event);
             causes = self.execute(p, task, lines, causes, sink);
             if self.kernel.turn_log.is_some() {

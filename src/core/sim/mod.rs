@@ -12,6 +12,7 @@ mod connections;
 mod control;
 mod disk;
 mod domain;
+mod evaluation;
 mod expr;
 mod faults;
 mod inbox;
@@ -41,22 +42,23 @@ pub use collections::{Set, Table, TableEntry, sort, sort_by, sort_by_key};
 pub use control::Pending;
 pub use disk::Disk;
 pub use domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId, TimerId};
+pub use evaluation::ArithmeticError;
 pub(crate) use expr::COMPARISONS;
 pub use expr::{Binary, Expr, Function};
 pub use insides::{Insides, LibraryTimer, LockWait, RowNote, Session, SessionLock, Timer};
 pub use interpreter::MOST_STEPS;
 pub use kernel::Execution;
 pub(crate) use paged_table::PagedTable;
-pub use parser::{Cut, Language, Statement, narrow_form, statements};
+pub use parser::{Cut, Language, NO_EXCEPTIONS, Statement, narrow_form, statements};
 pub(crate) use parser::{
-    Given, GivenStep, Mistake, UNNAMED_TASK, is_quote, is_short_sql, one_per_line, parse_task,
-    script_in, spawned_name,
+    Given, GivenStep, Mistake, UNNAMED_TASK, is_quote, one_per_line, parse_task, script_in,
+    spawned_name,
 };
 pub use parser::{LONGEST_LINE, MOST_INSTRUCTIONS, MOST_LINES, MOST_NESTED};
 pub use plan::{Fault, MessageFault, Plan, ProcPlan, Stop, StopEffect};
 pub use process::{TaskState, Waiting};
-pub(crate) use program::length_at;
 pub use program::{Instr, Line, LocalNames, Outcome, Pc, Task, Trigger, local_name};
+pub(crate) use program::{Origin, length_at};
 pub use record::{Causes, Discard, Event, Limit, MessageInfo, Record, Sink, What};
 pub use rng::{Purpose, keyed, up_to};
 pub use scanner::{Lexeme, LineError, Scanner};

@@ -2,7 +2,8 @@
 //!
 //! `sim` handles time, control flow and locals. The process's actor defines what a call means.
 
-use super::expr::Expr;
+use super::evaluation::ArithmeticError;
+use super::expr::{Expr, Function};
 use super::scanner::{LineError, Scanner};
 use super::time::Micros;
 
@@ -129,6 +130,18 @@ pub struct Line<Op> {
     pub instr: Instr<Op>,
     /// The index of the written line in its task's text.
     pub source: usize,
+    /// The values that a call sends.
+    pub operands: Vec<Expr>,
+}
+
+impl<Op> Line<Op> {
+    /// Checks that the line's expressions have a value with these locals.
+    pub(super) fn check(&self, locals: &[i64]) -> Result<(), ArithmeticError> {
+        match &self.instr {
+            Instr::Let(_, expr) | Instr::If(expr, _) => expr.compute(locals).map(drop),
+            _ => self.operands.iter().try_for_each(|operand| operand.check_exact(locals)),
+        }
+    }
 }
 
 /// The length of the `sleep` or `work` at `pc`. Its own `span` is zero if the line computes it.
@@ -200,6 +213,24 @@ pub struct LocalNames {
     pub lowest_set: Option<usize>,
     /// The current line belongs to a given step.
     pub in_step: bool,
+    /// The values that the current line sends.
+    pub(super) operands: Vec<Expr>,
+    /// Where each local has its value from, going by the lines so far.
+    origins: Vec<Origin>,
+}
+
+/// Where a value comes from. A value of mixed origin has the last of them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Origin {
+    /// Only from numbers in the program or its inputs.
+    Fixed,
+    /// From a length such as `10s`, in milliseconds.
+    Duration,
+    /// From the clock, in milliseconds.
+    Clock,
+    /// From the key of the same name.
+    Key,
+    Other,
 }
 
 impl LocalNames {
@@ -210,7 +241,39 @@ impl LocalNames {
             self.locals.len() - 1
         });
         self.lowest_set = Some(self.lowest_set.unwrap_or(place).min(place));
+        self.set_origin(place, Origin::Other);
         place
+    }
+
+    /// Parses a value that the line sends. The run ends before the line if it cannot be computed.
+    pub(crate) fn operand(&mut self, s: &mut Scanner<'_>) -> Result<Expr, LineError> {
+        Expr::parse_value(s, &self.locals).inspect(|expr| self.operands.push(expr.clone()))
+    }
+
+    pub(crate) fn set_origin(&mut self, place: usize, origin: Origin) {
+        self.origins.resize(self.origins.len().max(place + 1), Origin::Other);
+        self.origins[place] = origin;
+    }
+
+    pub(crate) fn origin(&self, expr: &Expr) -> Origin {
+        match expr {
+            Expr::Const(_) => Origin::Fixed,
+            Expr::WallClock => Origin::Clock,
+            Expr::Var(place) => self.origins.get(*place).copied().unwrap_or(Origin::Other),
+            Expr::Call(Function::Divide, a, _)
+                if matches!(self.origin(a), Origin::Duration | Origin::Clock) =>
+            {
+                Origin::Other
+            }
+            Expr::Binary(_, a, b) | Expr::Call(_, a, b) => self.origin(a).max(self.origin(b)),
+            Expr::Not(inner) => self.origin(inner),
+            Expr::Random(parts) => self.origin(&parts[0]).max(self.origin(&parts[1])),
+        }
+    }
+
+    /// A symbol table without locals.
+    pub(crate) fn of_tasks(tasks: Vec<String>) -> LocalNames {
+        LocalNames { tasks, ..LocalNames::default() }
     }
 }
 

@@ -2,6 +2,7 @@
 //! outside the world.
 
 use super::domain::{ConnId, CrashKind, Domain, EventId, Halt, MsgId, ProcId};
+use super::evaluation::ArithmeticError;
 use super::time::{Micros, Ratio};
 
 /// Up to three events that caused another event, the nearest first.
@@ -115,6 +116,9 @@ pub enum Limit {
     AtOnce,
     /// The programs have used up the run's budget of instructions, or have stored or scanned too much.
     Budget,
+    /// The instruction at `pc` in one of the node's tasks has no value.
+    #[allow(missing_docs, reason = "said above")]
+    Arithmetic { error: ArithmeticError, task: u16, pc: u16 },
 }
 
 /// One event of a run.

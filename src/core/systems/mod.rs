@@ -54,11 +54,12 @@ pub mod zookeeper;
 pub use admin::{AdminCommand, lock_to_delete, report_deletion};
 pub use client::{
     CellAccess, CellCall, Client, ClientCx, ClientState, JobSubject, LockCall, LockClient,
-    LockStep, Op, Requests, asks, link_origins, link_writes, parse_word,
+    LockStep, Op, Requests, asks, link_guards, link_origins, link_writes, parse_word,
 };
 pub(crate) use client::{
-    HandMadeLocks, Ways, declared_locks, is_avoidable, is_keyword, is_repeated_work, lock_tables,
-    own_instructions, reachable, reachable_before, round_openers, target, unserved_locks,
+    HandMadeLocks, Ways, cells_read_twice, declared_locks, is_avoidable, is_keyword,
+    is_repeated_work, lock_tables, own_instructions, reachable, reachable_before, round_openers,
+    target, unserved_locks,
 };
 pub use commits::{Commit, Commits};
 pub use deployment::{Deployment, Group};

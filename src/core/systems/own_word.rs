@@ -61,6 +61,12 @@ pub struct WorkRole {
     pub(crate) later: Targets,
     /// The program branches on whether this write was made.
     pub(crate) is_checked: bool,
+    /// A copy or a write keeps what it returns, even after the task has read again.
+    pub(crate) is_kept: bool,
+    /// The conditions on what it returns, if the program has no other use for that.
+    pub(crate) guards: Option<Rc<[Expr]>>,
+    /// The locals that a statement sends.
+    pub(crate) uses: Vec<usize>,
     pub(crate) takes: Option<Source>,
     /// The one request about a lock that the instruction sends. It never tries again.
     pub(crate) ask: Option<Ask>,

@@ -97,6 +97,10 @@ pub trait System: Sync {
     fn restart_delay(&self, _settings: &Settings) -> Option<Micros> {
         None
     }
+    /// What a real server needs before it accepts this value of a setting.
+    fn note_on_setting(&self, _key: &str, _value: &str) -> Option<&'static str> {
+        None
+    }
     /// Named bundles of settings.
     fn presets(&self) -> &'static [Preset] {
         &[]

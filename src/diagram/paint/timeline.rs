@@ -37,7 +37,7 @@ pub fn timeline_pauses(run: &Run) -> Vec<(Micros, Micros)> {
 /// for them all.
 pub fn timeline_signs(run: &Run, end: Micros) -> Vec<TimelineSign> {
     let mut placed: Vec<(SignKind, Micros)> = Vec::new();
-    let harms = run.judgement.findings.iter().filter(|finding| finding.is_harm());
+    let harms = run.judgement.findings.iter().filter(|finding| finding.is_failure());
     let harms: Set<EventId> = harms.map(Finding::event).collect();
     let shown = signs(run).into_iter().filter(|sign| sign.at <= end).filter_map(|mut sign| {
         // A write that only leads to harm later is a plain write while the run is being played.

@@ -77,7 +77,10 @@ impl Outcome {
                 (OutcomeKind::Rejected, client.map_or_else(verdict, |name| name + " rejected"))
             }
             Ending::NoHolder(_) => (OutcomeKind::Stuck, "no lock".into()),
-            Ending::Stalled(_) | Ending::NeverApplied => (OutcomeKind::Stuck, verdict()),
+            Ending::Stalled(_)
+            | Ending::NeverApplied
+            | Ending::CannotTell
+            | Ending::ArithmeticError => (OutcomeKind::Stuck, verdict()),
             Ending::Safe if all_clients_are_down(run) => (OutcomeKind::Stuck, verdict()),
             Ending::Safe | Ending::NearMiss
                 if has_noticed_expiry(run) && run.judgement.verdict.stale_attempts == 0 =>

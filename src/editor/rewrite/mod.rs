@@ -7,8 +7,8 @@ mod calls;
 mod forms;
 mod statements;
 
+pub(crate) use statements::QUOTES;
 use statements::Reasons;
-pub(crate) use statements::{LABEL_ONLY, QUOTES};
 
 use crate::catalogue::Word;
 use crate::indent::indented;

@@ -8,8 +8,6 @@ use crate::tokens::{is_name, split_comment, split_first, tokens};
 /// Lines of the old text, each with a sentence about what the language writes otherwise.
 pub(super) type Reasons = Vec<(usize, &'static str)>;
 
-pub(crate) const LABEL_ONLY: &str =
-    "With a colon, this word is only a label and does nothing. Leave out the colon.";
 const COLON: &str = "A block has no colon, and `end` closes it.";
 const BRACES: &str = "A block has no braces, and `end` closes it.";
 const OWN_LINE: &str = "Each step has a line of its own, without a semicolon.";
@@ -141,7 +139,7 @@ fn head_and_body<'a>(code: &'a str, program: &str) -> Option<(&'a str, &'a str, 
         if is_label && program.lines().any(|line| tokens(line).ends_with(&["goto", first])) {
             return None;
         }
-        return Some((head.trim(), body.trim(), if is_label { LABEL_ONLY } else { COLON }));
+        return Some((head.trim(), body.trim(), COLON));
     }
     let body = if first == "else" { rest } else { split_parentheses(rest)?.1 };
     let next = split_first(body).0;

@@ -1,6 +1,6 @@
 //! Tells the locals that are plain numbers from those that can hold a time or a column's value.
 
-use lockscope_core::sim::{Language, Micros, Statement};
+use lockscope_core::sim::{Language, Statement};
 
 use crate::tokens::{is_name, tokens};
 
@@ -10,8 +10,7 @@ pub(super) struct Locals {
     declared: Vec<String>,
     /// Those that get their value from a server or from the clock.
     open: Vec<String>,
-    /// Those that a `let` sets to a duration, such as `10s`. They hold milliseconds.
-    durations: Vec<String>,
+
     /// A `*` returns columns that the program need not name.
     takes_all_columns: bool,
 }
@@ -35,12 +34,7 @@ impl Locals {
             }
         }
         locals.declared = lets.iter().map(|own| own.0.into()).collect();
-        let (durations, others): (Vec<_>, Vec<_>) = lets
-            .iter()
-            .partition(|own| matches!(own.1[2..], [_, value] if Micros::parse(value).is_some()));
-        // Another `let` may convert it, as in `let ttl = ttl / 1000`.
-        let kept = durations.iter().filter(|own| others.iter().all(|other| other.0 != own.0));
-        locals.durations = kept.map(|own| own.0.into()).collect();
+
         while let Some(index) =
             lets.iter().position(|own| own.1.iter().skip(2).any(|name| locals.is_open(name)))
         {
@@ -66,10 +60,6 @@ impl Locals {
         is_name(name)
             && (self.open.iter().any(|own| own.eq_ignore_ascii_case(name))
                 || self.takes_all_columns && !self.is_declared(name))
-    }
-
-    pub fn is_duration(&self, name: &str) -> bool {
-        self.durations.iter().any(|own| own == name)
     }
 
     pub fn is_declared(&self, name: &str) -> bool {

@@ -1,5 +1,5 @@
-//! Finds statements that compile, but that a real server takes otherwise, or that hardly mean what
-//! their author wants. Released programs rely on some of them, so they still run.
+//! Finds statements that compile, but that a real server rejects, or that hardly mean what their
+//! author wants.
 
 mod locals;
 mod lua_types;
@@ -10,7 +10,6 @@ mod sql_types;
 use lockscope_core::sim::{Language, Statement, statements};
 
 use crate::mistake::Mistake;
-use crate::tokens::mentions;
 use locals::Locals;
 pub use lua_types::compares_number_with_string;
 use sql_types::Columns;
@@ -19,16 +18,16 @@ use sql_types::Columns;
 pub(crate) fn warnings(text: &str) -> Vec<Mistake> {
     let lines = Vec::from_iter(text.split('\n'));
     let statements = statements(&lines);
-    let (locals, counts_rows) = (Locals::of(&statements), mentions(text, "rowcount"));
+    let locals = Locals::of(&statements);
     let mut columns = Columns::default();
     // A later statement can show what a column holds.
     for statement in statements.iter().filter(|own| own.language == Language::Sql) {
-        sql::warning(&statement.code, &locals, &mut columns, counts_rows);
+        sql::warning(&statement.code, &locals, &mut columns);
     }
     let warning = |statement: &Statement<'_>| {
         let found = match statement.language {
-            Language::Sql => sql::warning(&statement.code, &locals, &mut columns, counts_rows),
-            _ => redis::warning(statement, &locals, text).map(|message| (0, message)),
+            Language::Sql => sql::warning(&statement.code, &locals, &mut columns),
+            _ => redis::warning(statement, text).map(|message| (0, message)),
         };
         let (at, message) = found.or_else(|| typography(statement))?;
         Some(Mistake { line: statement.place(at).0, at: usize::MAX, message })

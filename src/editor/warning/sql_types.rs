@@ -42,10 +42,6 @@ const RESERVED: &str =
 /// The compiler refuses deeper expressions.
 const DEEPEST: u32 = 32;
 
-const YOUNG_CLOCK: &str = "the clock starts at 0 here, so in a run’s first seconds, a time that nothing has \
-    set does not count as old; on a real server, it is decades old; store when the time is up, as in \
-    `ends = now() + interval '30 seconds'`, and test `ends < now()`";
-
 pub(super) fn rejected(because: &str) -> String {
     format!("a real PostgreSQL would reject this, because {because}")
 }
@@ -76,21 +72,16 @@ fn remedy(both: Types) -> &'static str {
 #[derive(Default)]
 pub(super) struct Columns(Vec<(String, Types)>);
 
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 struct Value {
     types: Types,
     /// The index in [`Columns`], if the value is just that column.
     column: Option<usize>,
-    is_clock: bool,
-    /// It comes from a row.
-    is_stored: bool,
-    /// It measures how old something is.
-    is_age: bool,
 }
 
 impl Value {
     fn of(types: Types) -> Value {
-        Value { types, ..Value::default() }
+        Value { types, column: None }
     }
 }
 
@@ -102,11 +93,9 @@ pub(super) struct Checker<'c> {
     table: &'c str,
     locals: &'c Locals,
     columns: &'c mut Columns,
-    is_assignment: bool,
     is_in_values: bool,
     is_upsert: bool,
     rejection: Option<Found>,
-    age: Option<Found>,
 }
 
 impl<'c> Checker<'c> {
@@ -125,14 +114,12 @@ impl<'c> Checker<'c> {
             table: tokens.get(at)?.text,
             locals,
             columns,
-            is_assignment: false,
             is_in_values: false,
             is_upsert: false,
             rejection: None,
-            age: None,
         };
         checker.clauses();
-        checker.rejection.or(checker.age)
+        checker.rejection
     }
 
     fn peek(&self) -> &'c str {
@@ -187,7 +174,7 @@ impl<'c> Checker<'c> {
             self.columns.0.push((format!("{}.{name}", self.table), types));
             self.columns.0.len() - 1
         });
-        Value { column: Some(index), is_stored: true, ..Value::of(self.columns.0[index].1) }
+        Value { column: Some(index), ..Value::of(self.columns.0[index].1) }
     }
 
     fn known_column(&self, name: &str) -> Option<usize> {
@@ -232,22 +219,15 @@ impl<'c> Checker<'c> {
     }
 
     fn assignments(&mut self) -> Option<()> {
-        let mut set = Vec::new();
-        self.is_assignment = true;
-        while set.is_empty() || self.accept(",") {
+        loop {
             let column = self.target()?;
-            if set.contains(&column.column) {
-                self.reject(
-                    "it sets a column twice; here, the last value counts, so keep only that",
-                );
-            }
-            set.push(column.column);
             self.accept("=").then_some(())?;
             let value = self.expression()?;
             self.demand_same(column, value, "a column for {} cannot take {}");
+            if !self.accept(",") {
+                return Some(());
+            }
         }
-        self.is_assignment = false;
-        Some(())
     }
 
     /// Whether a value can have one of these types. A column then has no others.
@@ -263,14 +243,7 @@ impl<'c> Checker<'c> {
         if self.narrow(value, TRUTH) {
             return;
         }
-        let remedy = match self.is_assignment && word == "AND" {
-            true => {
-                "here, the first column gets 1 or 0, and no other changes; put commas between assignments"
-            }
-            false => {
-                "here, every number but 0 is true; write a whole comparison, such as `n = 7` or `n <> 0`"
-            }
-        };
+        let remedy = "write a whole comparison, such as `n <> 0`";
         self.reject(&format!("`{word}` takes a boolean, and not {}; {remedy}", name(value.types)));
     }
 
@@ -310,23 +283,15 @@ impl<'c> Checker<'c> {
     }
 
     fn comparison(&mut self) -> Option<Value> {
-        let mut left = self.sum()?;
-        for earlier in 0.. {
-            if !COMPARISONS.iter().any(|sign| self.accept(sign)) {
-                break;
-            } else if earlier > 0 {
-                self.reject("it does not chain comparisons; here, the first one gives 1 or 0; join two with `AND`");
-            }
-            // The second half of `<>`.
-            self.accept(">");
-            let right = self.sum()?;
-            self.demand_same(left, right, "it cannot compare {} with {}");
-            if (left.is_age || right.is_age) && (left.is_stored || right.is_stored) {
-                self.age = Some((self.place(), YOUNG_CLOCK.into()));
-            }
-            left = Value::of(TRUTH);
+        let left = self.sum()?;
+        if !COMPARISONS.iter().any(|sign| self.accept(sign)) {
+            return Some(left);
         }
-        Some(left)
+        // The second half of `<>`.
+        self.accept(">");
+        let right = self.sum()?;
+        self.demand_same(left, right, "it cannot compare {} with {}");
+        Some(Value::of(TRUTH))
     }
 
     fn sum(&mut self) -> Option<Value> {
@@ -352,19 +317,7 @@ impl<'c> Checker<'c> {
             self.mismatch(left, right, &format!("it has no `{sign}` for {{}} and {{}}"));
             return Value::of(ANY);
         }
-        let (is_clock, is_stored) =
-            (left.is_clock || right.is_clock, left.is_stored || right.is_stored);
-        let is_age = match sign {
-            "-" => left.is_clock && !right.is_clock,
-            _ => types & TIME != 0 && types & NUMBER == 0 && !is_clock,
-        };
-        Value {
-            types,
-            column: None,
-            is_clock,
-            is_stored,
-            is_age: is_age || left.is_age || right.is_age,
-        }
+        Value::of(types)
     }
 
     fn operand(&mut self) -> Option<Value> {
@@ -376,7 +329,7 @@ impl<'c> Checker<'c> {
 
     fn bare_operand(&mut self) -> Option<Value> {
         let word = self.take()?;
-        let clock = Value { is_clock: true, ..Value::of(TIME) };
+        let clock = Value::of(TIME);
         Some(match &*word.to_ascii_lowercase() {
             "(" => self.expression().filter(|_| self.accept(")"))?,
             "-" => {
@@ -388,7 +341,7 @@ impl<'c> Checker<'c> {
                     ));
                     return Some(Value::of(ANY));
                 }
-                Value { types: value.types & (NUMBER | INTERVAL), column: None, ..value }
+                Value::of(value.types & (NUMBER | INTERVAL))
             }
             "not" => {
                 let value = self.comparison()?;
@@ -428,8 +381,7 @@ impl<'c> Checker<'c> {
     }
 
     fn local(&self, name: &str) -> Value {
-        let is_stored = self.locals.is_open(name);
-        Value { is_stored, ..Value::of(if is_stored { ANY } else { NUMBER }) }
+        Value::of(if self.locals.is_open(name) { ANY } else { NUMBER })
     }
 
     /// Whether the statement shows that a name is a column, and not an input such as `me`.

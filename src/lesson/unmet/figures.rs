@@ -34,6 +34,7 @@ const COUNTS: &[(&str, &str, &str)] = &[
     ("loss_unreported", "lock", "lost unnoticed"),
     ("stalled", "client", "left waiting"),
     ("renewal_failures", "renewal", "left unconfirmed"),
+    ("undecided", "question", "left open"),
     ("attempts", "lock request", "sent"),
     ("failed_attempts", "lock request", "unsuccessful"),
     ("messages", "message", "sent"),

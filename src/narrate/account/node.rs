@@ -209,7 +209,7 @@ impl NodeState {
                     if write.more { Progress::MayWriteMore } else { Progress::HasWritten };
                 self.move_on();
             }
-            Testimony::Told(_, outcome)
+            Testimony::Told(_, outcome, _)
                 if outcome.unknown()
                     && matches!(self.write, WriteFate::UnderWay | WriteFate::Arrived) =>
             {

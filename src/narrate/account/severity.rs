@@ -59,7 +59,7 @@ impl Severity {
             }
             // A check that turns the true holder away costs that client its work.
             Finding::StaleAccepted { .. } | Finding::LegitRejected { .. } => Severity::Risk,
-            _ if !finding.is_harm() => Severity::None,
+            _ if !finding.is_failure() => Severity::None,
             _ if ledger.harm(run, finding).is_none_or(Harm::is_damage) => Severity::Damage,
             _ => Severity::Waste,
         });

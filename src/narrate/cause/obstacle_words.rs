@@ -524,7 +524,7 @@ impl<'r> Narrator<'r> {
         if blocker == client && self.events.iter().any(has_crashed) {
             return format!("{who} needs {what} that it has kept since before its restart.");
         } else if blocker == client {
-            return format!("{who} needs {what}, and another of its own tasks keeps it.");
+            return format!("{who} needs {what}, and one of its own sessions keeps it.");
         }
         let has_ended = !self.run.cut_off.contains(&blocker) && self.tells_all();
         let state = if self.account().node(blocker).is_down() {

@@ -3,7 +3,7 @@
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{
-    Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Overflow, ProcId, Stored, What,
+    ArithmeticError, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Overflow, ProcId, Stored, What,
 };
 
 use crate::format::{quoted, span, thousands};
@@ -52,6 +52,18 @@ impl Narrator<'_> {
             Limit::Steps => {
                 let (who, lines) = (self.name(node), thousands(MOST_STEPS));
                 format!("{who} executed {lines} lines in a row without waiting")
+            }
+            Limit::Arithmetic { error, task, pc } => {
+                let tasks = &self.run.compiled.plan.procs[usize::from(node.0)].tasks;
+                let line = quoted(tasks[usize::from(task)].lines[usize::from(pc)].text.trim());
+                let what = match error {
+                    ArithmeticError::DivisionByZero => "divided by zero",
+                    ArithmeticError::Fraction => {
+                        "used a negative exponent, which gives no whole number,"
+                    }
+                    ArithmeticError::Overflow => "needed a number that does not fit in 64 bits",
+                };
+                format!("{} {what} in {line}", self.name(node))
             }
             Limit::AtOnce => {
                 format!("{} events happened without any time passing", thousands(MOST_AT_ONCE))

@@ -75,7 +75,7 @@ impl Narrator<'_> {
             Testimony::Reject(op, write, why) => {
                 self.reject(id, me, op, write.map(|w| w.0.value), *why)
             }
-            Testimony::Told(_, outcome) => self.told(id, me, *outcome),
+            Testimony::Told(_, outcome, _) => self.told(id, me, *outcome),
             Testimony::Hand(_, token, why) => self.handed(id, me, *token, *why),
             _ => format!("{me} does something."),
         }

@@ -133,6 +133,7 @@ impl Narrator<'_> {
                 "A quorum has extended {whose} key{for_whom}, which is now valid for {}.",
                 span(t)
             ),
+            Some(Micros::ZERO) => format!("{me} cuts {whose} lease short{for_whom}."),
             Some(t) => format!("{me} renews {whose} lease for {}{for_whom}.", span(t)),
             None if self.term(grant).is_some() => {
                 format!("{me} now has {whose} key without a TTL{for_whom}.")

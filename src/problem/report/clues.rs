@@ -206,7 +206,7 @@ impl Scene<'_> {
                 Testimony::Answer(_, Ask::Release | Ask::Holder, _) => None,
                 // The mistake is then that it never got the lock.
                 Testimony::Answer(_, Ask::Renew, _) if !has_held => None,
-                Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome) => {
+                Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome, _) => {
                     (event.node == client).then_some((id, outcome))
                 }
                 _ => None,

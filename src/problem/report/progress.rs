@@ -4,7 +4,7 @@ use lockscope_adversary::loop_around;
 use lockscope_core::sim::{Instr, Limit, ProcId, TaskState, Trigger, What};
 use lockscope_editor::MarkKind;
 use lockscope_narrate::adversary::{and, capital};
-use lockscope_narrate::span;
+use lockscope_narrate::{headline, span};
 
 use super::scene::Scene;
 
@@ -16,6 +16,7 @@ impl Scene<'_> {
         let told = match self.run.limit() {
             Some((Limit::Steps, client)) => self.spins(client),
             Some((Limit::Budget, client)) if self.mostly_computes() => self.computes(client),
+            Some((Limit::Arithmetic { .. }, _)) => Some(headline(self.run).rest),
             Some(_) => self.hurries(),
             None => self.waits(),
         };

@@ -397,7 +397,7 @@ fn timeline_end(run: &Run, event: u32) -> Micros {
 
 /// The event that decides the verdict on a run. It is never later than `last`.
 fn decided(run: &Run, tone: narrate::Tone, last: u32) -> u32 {
-    let harm = |f: &&Finding| f.is_harm();
+    let harm = |f: &&Finding| f.is_failure();
     let decides = |f: &&Finding| match f {
         Finding::StaleAccepted { .. }
         | Finding::StaleRejected { .. }

@@ -94,7 +94,7 @@ impl State {
             Primitive::Circle { at, tenths, .. } => Some(Area::around(at, tenths / 10)),
             _ => None,
         });
-        let harms = run.judgement.findings.iter().filter(|f| f.is_harm()).map(|f| f.event());
+        let harms = run.judgement.findings.iter().filter(|f| f.is_failure()).map(|f| f.event());
         let since = picture.time_of(picture.y_of(self.head().at) - RECENT);
         let recent = harms.filter(|harm| *harm <= event && self.show().time(harm.0) >= since);
         // An event without a mark stands at the playhead, which has all the room that it needs.

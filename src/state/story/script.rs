@@ -288,5 +288,9 @@ impl Writer<'_> {
 
 /// The event of a run's first harm.
 pub fn first_harm(run: &Run) -> Option<u32> {
-    run.judgement.findings.iter().find(|finding| finding.is_harm()).map(|finding| finding.event().0)
+    run.judgement
+        .findings
+        .iter()
+        .find(|finding| finding.is_failure())
+        .map(|finding| finding.event().0)
 }

@@ -31,15 +31,16 @@ fn the_task_shows_each_line_of_a_word() {
 }
 
 #[test]
-fn the_terminal_says_where_a_real_server_differs() {
-    let program = "loop\nSET lock me NX EXAT 900\nif ok break\nsleep 1s\nend\nread balance\n\
-        let n = deposit(balance)\nwrite balance = n\nDEL lock";
+fn the_terminal_prints_the_editors_notes() {
+    let program = "loop\nSET lock me NX PX 900000\nif ok break\nsleep 1s\nend\n\
+        EVAL \"return ARGV[1] == 1\" 1 lock me\n\
+        read balance\nlet n = deposit(balance)\nwrite balance = n\nDEL lock";
     let said = lockscope(&["attack", "your-own-lock", "-", "--format=json"], program.as_bytes());
-    assert!(said.err.starts_with("-:2: `EXAT` takes a time since 1970"), "{}", said.err);
-    let scenario = "[scenario]\nsystem = \"redis\"\n[scenario.clients.client-a]\nprogram = [\"SET lock 1 EXAT 9\"]";
+    assert!(said.err.starts_with("-:6: This compares a number with a string"), "{}", said.err);
+    let scenario = "[scenario]\nsystem = \"redis\"\n[scenario.clients.client-a]\nprogram = [\"GETSET lock 1\"]";
     let said = lockscope(&["run", "-"], scenario.as_bytes());
     assert!(
-        said.code == Some(0) && said.err.starts_with("-: client-a, line 1: `EXAT`"),
+        said.code == Some(0) && said.err.starts_with("-: client-a, line 1: The reply"),
         "{}",
         said.err
     );

@@ -1,5 +1,6 @@
 //! End-to-end tests of the command line: output, exit codes and error messages.
 
+mod answers;
 mod attack;
 mod check;
 mod commands;
@@ -7,6 +8,7 @@ mod file_kinds;
 mod grade;
 mod mistakes;
 mod mutated_keys;
+mod one_harm;
 mod own_lessons;
 mod serve;
 mod typing_mistakes;

@@ -82,7 +82,7 @@ fn assert_readable(run: &Run, picture: &Picture, name: &str) {
 }
 
 fn assert_has_the_news(run: &Run, picture: &Picture, told: &[EventId], name: &str) {
-    let harms = run.judgement.findings.iter().filter(|f| f.is_harm()).map(|f| f.event());
+    let harms = run.judgement.findings.iter().filter(|f| f.is_failure()).map(|f| f.event());
     for harm in harms.clone() {
         assert!(words_at(picture, harm).contains(char::is_alphabetic), "{name}: {harm:?}");
     }

@@ -1,8 +1,8 @@
 //! The editor's rewrites of other languages, and its notes.
 
 use lockscope_editor::{
-    CATALOGUE, Change, Dialect, Group, Mend, Mistake, Note, after_backspace, after_typing,
-    highlight, insertion, notes, rewritten,
+    CATALOGUE, Change, Dialect, Group, Mistake, Note, after_backspace, after_typing, highlight,
+    insertion, notes, rewritten,
 };
 
 use crate::support::{Draws, cases, lessons, seeds};
@@ -140,21 +140,6 @@ fn no_program_of_a_lesson_gets_a_rewrite() {
             }
         }
     }
-}
-
-#[test]
-fn else_with_a_colon_gets_a_note_although_it_compiles_unless_a_goto_names_it() {
-    let [note] = &remarks_on("if ok\nrenew\nelse:\nstop\nend")[..] else { panic!() };
-    assert_eq!((note.line, &note.mend), (2, &Some(Mend::Rewrite)));
-    assert_eq!(remarks_on("if ok goto else\nrenew\nelse:"), []);
-    assert_eq!(remarks_on("let true = 1"), []);
-}
-
-#[test]
-fn exceptions_get_a_note_although_they_compile() {
-    let found = remarks_on("try:\nrenew\nfinally:\nrelease");
-    assert_eq!(Vec::from_iter(found.iter().map(|note| note.line)), [0, 2]);
-    assert_eq!(remarks_on("try:\nrenew\nif not ok goto try"), []);
 }
 
 #[test]

@@ -208,7 +208,8 @@ fn a_failing_condition_is_a_stall_only_if_it_rests_on_an_old_read() {
         "read x as seen; write x = seen - 1 where x > 5",
         "write x = seen + 5 where x < seen + 5",
     ] {
-        case(poll, "write x = 5").expect("stalled == 0; verdict Safe");
+        case(poll, "write x = 5").expect("stalled == 0; verdict Cannot tell");
+        case(poll, "write x = 5").at_end("x == 5").expect("verdict Safe");
     }
 }
 
@@ -252,7 +253,7 @@ fn a_consumer_that_hangs_between_two_polls_is_an_outage_if_a_message_waits() {
 }
 
 #[test]
-fn a_leader_that_can_never_work_again_is_an_outage() {
+fn a_leader_that_can_never_work_again_may_be_finished_or_stuck() {
     let case = |round: &str| {
         let leader = format!(
             "let n = 0; acquire; loop; sleep 1s; {round} goto idle; write x = 1; \
@@ -260,8 +261,7 @@ fn a_leader_that_can_never_work_again_is_an_outage() {
         );
         Case::new(&[("x", 0)]).system("zookeeper").client("leader", "0s", &leader)
     };
-    case("if n == 1").expect("stalled == 1; verdict No progress");
-    assert!(headline(&case("if n == 1").run()).rest.contains("has stopped working"));
+    case("if n == 1").expect("stalled == 0; verdict Cannot tell");
     case("if n == 1").until("8s").expect("stalled == 0");
     case("if n == 1")
         .task("leader", "timer", "loop; sleep 5m; let n = 0; end")

@@ -9,16 +9,6 @@ const ADDS: &str =
     "read n fence token; if not ok stop; write n = n + 1 fence token; if not ok stop";
 const LOST_REPLY: &str = "drop resource>client-a#1";
 
-#[track_caller]
-fn assert_hint(case: &Case, verdict: &str, line: Option<&str>) {
-    let said = headline(&case.run());
-    assert_eq!(said.word, verdict, "{}", said.rest);
-    match line {
-        Some(line) => assert!(said.rest.contains(line), "{}", said.rest),
-        None => assert!(!said.rest.contains("This verdict"), "{}", said.rest),
-    }
-}
-
 /// Two clients with a fenced loop. The first one loses its lock before its `nth` write.
 fn leaders(system: &str, round: &str, nth: u32) -> Case {
     let program = format!("acquire as token; repeat 3; {round}; sleep 1s; end; release");
@@ -36,23 +26,22 @@ fn invoices(round: &str) -> String {
 }
 
 #[test]
-fn a_loop_that_is_fenced_between_two_rounds_is_told_to_write_begin() {
+fn a_loop_that_is_fenced_between_two_rounds_needs_begin() {
     let two_cells = format!("{ADDS}; write m = n fence token");
     for system in ["lease", "zookeeper", "etcd"] {
         for (round, nth) in [(ADDS, 2), (&two_cells, 3)] {
-            let line = Some("write “begin” as the first line of the loop");
-            assert_hint(&leaders(system, round, nth), "Half-finished update.", line);
-            assert_hint(
-                &leaders(system, &format!("begin; {round}"), nth),
-                "Stale write rejected.",
-                None,
+            let said = headline(&leaders(system, round, nth).run());
+            assert!(
+                said.word == "Cannot tell." && said.rest.contains("start each with “begin”"),
+                "{said:?}"
             );
+            leaders(system, &format!("begin; {round}"), nth).expect("verdict Stale write rejected");
         }
     }
 }
 
 #[test]
-fn an_update_that_is_torn_within_a_round_gets_no_hint() {
+fn an_update_that_is_torn_within_a_round_is_half_finished() {
     let torn = [
         leaders("lease", &format!("{ADDS}; write m = n fence token"), 4),
         leaders("lease", &format!("{ADDS}; {ADDS}"), 4),
@@ -64,37 +53,34 @@ fn an_update_that_is_torn_within_a_round_gets_no_hint() {
             "drop client-a>resource#2; drop client-a>resource#3",
         ),
     ];
-    torn.iter().for_each(|case| assert_hint(case, "Half-finished update.", None));
+    torn.iter().for_each(|case| case.expect("verdict Half-finished update"));
 }
 
 #[test]
-fn a_next_job_that_looks_like_a_retry_is_told_to_write_begin() {
+fn the_next_job_is_no_retry_of_an_unanswered_write() {
     let written_out = "acquire; job mail; write sent = 1; job fax; write sent = 1; release";
     for program in [&invoices("job invoice n; write sent = n"), written_out] {
-        let line = Some("write “begin” before each “job” line");
-        assert_hint(&alone(program, LOST_REPLY), "Duplicate work.", line);
-        assert_hint(&alone(&program.replace("job", "begin; job"), LOST_REPLY), "Safe.", None);
+        alone(program, LOST_REPLY).expect("verdict Safe");
     }
 }
 
 #[test]
-fn a_database_is_told_to_make_each_job_a_transaction() {
+fn the_next_job_is_no_retry_of_an_unanswered_statement() {
     let case = |round: &str, edits: &str| {
         let program = format!("let n = 0; repeat 2; let n = n + 1; {round}; end");
         let case = database().table("totals", "v").row("totals", &[("id", 1)]);
         case.client("client-a", "0s", &program).edits(edits)
     };
     let round = "job invoice n; UPDATE totals SET v = v + 1";
-    let line = Some("write “BEGIN” and “COMMIT” around each job");
-    assert_hint(&case(round, "drop postgres>client-a#1"), "Duplicate work.", line);
+    case(round, "drop postgres>client-a#1").expect("verdict Safe");
     case(&format!("BEGIN; {round}; COMMIT"), "drop postgres>client-a#3")
         .expect("duplicate_work == 0");
     let retried = "job invoice n; loop; UPDATE totals SET v = v + 1; until ok";
-    assert_hint(&case(retried, "drop postgres>client-a#2"), "Duplicate work.", None);
+    case(retried, "drop postgres>client-a#2").expect("verdict Duplicate work");
 }
 
 #[test]
-fn a_job_that_takes_effect_twice_gets_no_hint() {
+fn a_job_that_takes_effect_twice_is_duplicate_work() {
     let retried = invoices("job invoice n; loop; write sent = n; until ok");
     let doubled = [
         alone(&retried, LOST_REPLY),
@@ -102,5 +88,5 @@ fn a_job_that_takes_effect_twice_gets_no_hint() {
         alone(&invoices("job invoice 7; write sent = n"), LOST_REPLY),
         alone(&invoices("job invoice n; write sent = n"), "duplicate client-a>resource#2"),
     ];
-    doubled.iter().for_each(|case| assert_hint(case, "Duplicate work.", None));
+    doubled.iter().for_each(|case| case.expect("verdict Duplicate work"));
 }

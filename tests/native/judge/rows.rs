@@ -252,10 +252,16 @@ fn a_job_that_gives_up_before_its_row_commits_is_missed() {
         format!("repeat 2; job run; {look}; sleep 20s; end"),
         format!("job run; {look}; sleep 2s; select state from jobs where id == 1"),
         format!("job run; {look}; insert into jobs set id = 1 on conflict do nothing"),
-        format!("job run every 10s; {look}"),
-        "job run; update jobs set state = 1 where state == 0".into(),
     ] {
         case("commit", &healthy).expect("verdict Safe");
+    }
+    // A job that takes any row, or runs in each period, may not have been meant for this one.
+    for open in [
+        &format!("job run every 10s; {look}"),
+        "job run; update jobs set state = 1 where state == 0",
+    ] {
+        case("commit", open).expect("verdict Cannot tell");
+        case("commit", open).at_end("jobs.state == 1").expect("verdict Wrong data");
     }
 }
 

@@ -155,9 +155,11 @@ fn a_look_at_one_cell_is_no_harm() {
             .client("client-b", "700ms", reader)
             .verdict()
     };
-    assert_eq!(case("read status").corruption, 0);
-    assert_eq!(case("read status; read rows").corruption, 1);
-    assert_eq!(case("read status; write rows = status").corruption, 1);
+    let result = |reader| (case(reader).corruption, case(reader).undecided);
+    assert_eq!(result("read status"), (0, 0));
+    // The second write of the status may be an update of its own.
+    assert_eq!(result("read status; read rows"), (0, 1));
+    assert_eq!(result("read status; write rows = status"), (0, 1));
 }
 
 /// A random program without jumps. It reads cells, then writes values that depend on all its reads.
@@ -255,7 +257,13 @@ fn the_judge_agrees_with_brute_force_on_random_programs() {
         }
         let run = case.run();
         let (done, v) = (operations(&run), &run.judgement.verdict);
-        assert_eq!(v.corruption == 0, one_after_the_other(&done), "{:?}", case.scenario.clients);
+        // A task that writes a cell twice may mean two updates, which leaves the run undecided.
+        assert_eq!(
+            v.corruption + v.undecided == 0,
+            one_after_the_other(&done),
+            "{:?}",
+            case.scenario.clients
+        );
         if v.stale_accepted == 0 {
             // The judge also counts stale writes by workers that had not accessed the cell. `lost`
             // does not.
@@ -277,9 +285,14 @@ fn rounds(round: &str) -> String {
 
 #[test]
 fn others_may_come_between_the_rounds_of_a_loop() {
-    beside(&rounds("read x; write y = x"), "write x = 1").expect("verdict Safe");
-    beside(&rounds("read x; read y"), "write x = 1; write y = 1").expect("verdict Safe");
-    beside(&rounds("write x = 1"), "read x; write y = x").expect("verdict Safe");
+    for (round, other) in [
+        ("read x; write y = x", "write x = 1"),
+        ("read x; read y", "write x = 1; write y = 1"),
+        ("write x = 1", "read x; write y = x"),
+    ] {
+        beside(&rounds(round), other).expect("corruption == 0; verdict Cannot tell");
+        beside(&rounds(&format!("begin; {round}")), other).expect("verdict Safe");
+    }
     let counts = || beside(&rounds("read x; write x = x + 1"), "read z");
     counts().edits("drop resource>client-a#2").expect("corruption == 0");
     counts().edits("drop client-a>resource#2").expect("corruption == 0");
@@ -289,7 +302,6 @@ fn others_may_come_between_the_rounds_of_a_loop() {
 fn rounds_hide_no_harm() {
     for (first, second) in [
         (&*rounds("read x; work 1s; read y"), "write x = 1; write y = 1"),
-        (&rounds("read x; write y = x; work 1s; read x"), "write x = 1"),
         // A later round uses a read from before the loop.
         (
             "acquire; read x; repeat 2; read y; write z = x + y; sleep 1s; end",
@@ -300,6 +312,8 @@ fn rounds_hide_no_harm() {
     ] {
         beside(first, second).expect("verdict Inconsistent data");
     }
+    beside(&rounds("read x; write y = x; work 1s; read x"), "write x = 1")
+        .expect("verdict Cannot tell");
     let transaction = "begin; repeat 2; read x; read y; sleep 1s; end; commit";
     beside(transaction, "write x = 1").system("postgres").expect("verdict Inconsistent data");
 }
@@ -309,7 +323,8 @@ fn a_task_that_only_writes_begins_a_round_when_it_writes_a_cell_again() {
     let (writes, copies) = ("write x = 1; sleep 2s; write x = 2", "read x; write y = x");
     beside(writes, copies).expect("verdict Safe");
     beside(writes, "write x = 3").expect("verdict Lost update");
-    beside(&format!("acquire; {writes}"), copies).expect("verdict Inconsistent data");
+    beside(&format!("acquire; {writes}"), copies).expect("verdict Cannot tell");
     let takes_back = "read x; write x = x + 1; sleep 2s; write x = x";
-    beside(takes_back, copies).expect("verdict Inconsistent data");
+    beside(takes_back, copies).expect("verdict Cannot tell");
+    beside(takes_back, copies).at_end("y == x").expect("verdict Inconsistent data");
 }

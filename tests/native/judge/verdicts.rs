@@ -1,7 +1,7 @@
 //! Tests of the judge on runs with known verdicts. Each run is a case that is easy to misjudge.
 
 use lockscope_core::judge::IntervalKind;
-use lockscope_core::run::{ResourceSpec, event};
+use lockscope_core::run::{ResourceSpec, Run, event};
 
 use crate::support::{self, Case, overlaps, race, seeds, transfer, when};
 
@@ -478,4 +478,14 @@ fn the_judge_compares_writes_and_not_values() {
     // A named job whose write is applied twice still counts as duplicate work.
     let named = b("work 1s").client("client-a", "0s", "acquire; job mail; write x = 1; release");
     assert_eq!(named.verdict().duplicate_work, Some(1));
+}
+
+#[test]
+fn the_judge_can_tell_in_every_run_of_the_course() {
+    for lesson in [support::lessons(), support::cases(), support::designs()].concat() {
+        for variant in &lesson.variants {
+            let run = Run::of(lesson.compile(&variant.name, &[]).unwrap());
+            assert_eq!(run.judgement.verdict.undecided, 0, "{} {}", lesson.id, variant.name);
+        }
+    }
 }

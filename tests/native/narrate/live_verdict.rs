@@ -72,7 +72,7 @@ fn a_step_that_changes_nothing_about_the_verdict_needs_no_judge_and_gets_the_sam
     let mut compared = 0;
     for seed in seeds(CASES) {
         let run = random_case(seed).run();
-        let harm = run.judgement.findings.iter().find(|f| f.is_harm()).map(Finding::event);
+        let harm = run.judgement.findings.iter().find(|f| f.is_failure()).map(Finding::event);
         let mut hearing = LiveVerdict::default();
         for last in ids(&run).skip_while(|id| harm.is_none_or(|harm| *id < harm)).step_by(3) {
             let now = run.record.event(last).at;

@@ -190,6 +190,7 @@ fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
         number: 0,
         value: 90,
         more: false,
+        retry_reads: false,
         from: Default::default(),
         tests: Default::default(),
     };

@@ -106,7 +106,7 @@ const ON_LOCKS: &[Claim] = &[
     ("{} got no reply, and gave up", |r, w| {
         let mut of_client = r.past.iter().filter(|event| event.node == r.node(w[0]));
         of_client.any(
-            |event| matches!(event.note(), Some(Testimony::Told(_, outcome)) if outcome.unknown()),
+            |event| matches!(event.note(), Some(Testimony::Told(_, outcome, _)) if outcome.unknown()),
         )
     }),
     ("The {} has done no harm so far", |r, _| r.has_harmless_write()),
@@ -314,7 +314,7 @@ const ON_DATA: &[Claim] = &[
     ("The data went wrong", |r, _| {
         let mut seen =
             r.run.judgement.findings.iter().filter(|own| (own.event().0 as usize) < r.past.len());
-        seen.any(|own| own.is_harm())
+        seen.any(|own| own.is_failure())
     }),
     ("${} is gone", |r, w| r.has_lost(w[0], None)),
     ("{}’s ${} is gone, and ${} is back", |r, w| {
@@ -706,15 +706,6 @@ impl<'r> Reality<'r> {
     /// Whether a write has replaced one that its client had not read.
     pub fn has_blind_write(&self) -> bool {
         self.losses().iter().any(|lost| !lost.is_empty())
-    }
-
-    /// Whether each erased deposit was erased by its own client, which had got no reply to it.
-    pub fn erases_only_own_deposits(&self) -> bool {
-        let writers = self.past.iter().filter_map(|event| match event.note()? {
-            Testimony::Accept(op, ..) => Some(op.section.client),
-            _ => None,
-        });
-        writers.zip(self.losses()).all(|(writer, lost)| lost.iter().all(|one| one.1 == writer))
     }
 
     pub fn has_lost_money(&self) -> bool {

@@ -41,6 +41,11 @@ fn each_stop_is_reached_by_buttons_by_clicker_and_by_link_and_the_clicker_takes_
             assert!(!learner.is_playing() && words(&learner.play).is_written, "{name}: {said}");
             assert!(said.chars().count() <= MOST_LETTERS, "{said}");
             assert_eq!(opened(&file, &learner.play.link()).words(), said);
+            assert_eq!(
+                learner.play.state.show().run.judgement.verdict.undecided,
+                0,
+                "{name}: {said}"
+            );
             if left > 0 {
                 let mut teacher = learner.clone();
                 obey(&mut learner);

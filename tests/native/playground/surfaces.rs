@@ -121,9 +121,7 @@ fn check_verdict(state: &State, reality: &Reality) -> Result<(), String> {
     let is_missing = reality.clients().any(|client| reality.has_unanswered_write(client));
     let has_evidence =
         |(words, is): &Evidence| !headline.rest.contains(words) || reality.past.iter().any(is);
-    // The judge takes a client to know its own writes, so it has another word for this harm.
-    let may_be_retry = word == "Inconsistent data" && reality.erases_only_own_deposits();
-    let is_loss = reality.has_lost_money() && !may_be_retry;
+    let is_loss = reality.has_lost_money();
     let ways = ["expired", "restarted", "deleted", "release", "assumed"];
     let rules = [
         ("line and headline agree", result.starts_with(word) || is_happy_end),

@@ -115,7 +115,7 @@ fn each_cell_is_the_verdict_of_its_run_and_no_harm_is_called_harmless() {
             let fault = state.timed_fault().unwrap();
             assert!(state.is_at_result_of(&fault), "{name}");
             assert!(!state.edits().iter().any(|edit| edit.contains("kill")), "{name}");
-            let harm = run.judgement.findings.iter().find(|finding| finding.is_harm());
+            let harm = run.judgement.findings.iter().find(|finding| finding.is_failure());
             assert!(harm.map(|harm| harm.event().0) <= state.head().event, "{name}");
             kinds.push(outcome.kind);
             let mut playing = learner.clone();

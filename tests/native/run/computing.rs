@@ -15,8 +15,9 @@ fn expressions_compute_as_in_other_languages() {
     for (value, result) in [
         ("5 / 2 + 1", 3),
         ("1 + 2 * 9 / 4 * 2", 9),
-        ("-7 / 2", -3),
-        ("7 / 0 + 7 % 0", 0),
+        ("-7 / 2", -4),
+        ("-7 % 2", 1),
+        ("0 and 7 / 0", 0),
         ("17 % 5", 2),
         ("100 * 2 ** 3", 800),
         ("pow(2, 9999999999) > 0", 1),
@@ -24,7 +25,7 @@ fn expressions_compute_as_in_other_languages() {
         ("true + True + false", 2),
         ("random(4, 4)", 4),
     ] {
-        let expected = format!("x + 3 == {}", result + 3);
+        let expected = format!("x + 4 == {}", result + 4);
         alone(&format!("write x = {value}")).expect(&expected);
         alone(&format!("n = {value}; if ok and n == ({value}); write x = n; end"))
             .expect(&expected);

@@ -352,7 +352,10 @@ fn the_judge_is_sane(run: &Run) -> Checked {
     demand(v.overlap_us == overlaps.sum::<u64>(), || "overlaps do not add up".into())?;
     let truths = run.judgement.intervals.iter().filter(|i| i.kind == IntervalKind::Truth).count();
     let grants = run.record.events.iter().filter(|e| event::kind(e) == "grant").count();
-    demand((truths, grants) == (v.grants as usize, v.grants as usize), || "grants".into())?;
+    let assumed = run.record.events.iter().filter(|e| {
+        matches!(e.note(), Some(Testimony::Grant { client, term: Some(Micros::ZERO), .. }) if *client == e.node)
+    });
+    demand(truths == grants && v.grants as usize + assumed.count() == grants, || "grants".into())?;
     for i in &run.judgement.intervals {
         demand(i.from <= i.to && i.to <= run.end, || format!("{i:?} leaves the run"))?;
     }

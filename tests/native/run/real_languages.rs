@@ -124,12 +124,12 @@ fn now_is_the_start_of_the_transaction() {
 }
 
 #[test]
-fn for_update_locks_every_row_unless_it_has_a_limit_or_the_short_spelling() {
+fn for_update_locks_every_row_unless_it_has_a_limit() {
     let skips = "SELECT id FROM jobs FOR UPDATE SKIP LOCKED\nwrite x = rowcount";
     for (locks, left) in [
         ("SELECT id FROM jobs FOR UPDATE", 0),
         ("SELECT id FROM jobs LIMIT 1 FOR UPDATE", 1),
-        ("select id from jobs for update", 1),
+        ("select id from jobs for update", 0),
     ] {
         let holds = format!("insert into jobs\ninsert into jobs\nBEGIN\n{locks}\nwork 3s\nCOMMIT");
         with_client(typed("postgres", &holds), ("client-b", "2s", 2), skips)
@@ -368,23 +368,14 @@ fn no_mixture_of_these_languages_causes_a_panic() {
 }
 
 #[test]
-fn two_minus_signs_subtract_in_the_short_spelling_and_else_begin_a_comment() {
-    for (statement, state) in [
-        ("update jobs set state = state--n where id == 1", 7),
-        ("update jobs set state = state --me where id == 1", 6),
-        ("update jobs set state = state--n", 7),
-        ("update jobs set state = state--me, ends = 1", 6),
-        ("update jobs set state = state -- n where id == 1", 5),
-        ("update jobs set state = state --n", 5),
-        ("update jobs set state = state--n is too much", 5),
-        ("update jobs set state = state--unchanged", 5),
-        ("update jobs set state = state--n where id = 1", 5),
-        ("UPDATE jobs SET state = state--n", 5),
+fn two_minus_signs_begin_a_comment() {
+    for statement in [
+        "update jobs set state = state--n where id == 1",
+        "update jobs set state = state --1",
+        "UPDATE jobs SET state = state -- n",
     ] {
         let program = format!("let n = 2\n{statement}\nselect state from jobs\nwrite x = state");
-        typed("postgres", &program)
-            .row("jobs", &[("id", 1), ("state", 5)])
-            .expect(&format!("x == {state}"));
+        typed("postgres", &program).row("jobs", &[("id", 1), ("state", 5)]).expect("x == 5");
     }
 }
 
@@ -400,5 +391,45 @@ fn a_statement_can_end_in_a_name_that_is_a_keyword_elsewhere() {
     ] {
         let case = typed("postgres", &format!("let values = 0\n{statement}\nwrite x = 1"));
         case.table("values", "by").expect("x == 1");
+    }
+}
+
+#[test]
+fn a_line_that_would_mean_something_else_on_the_real_server_is_refused_with_the_fix() {
+    for (system, program, fix) in [
+        ("postgres", "UPDATE jobs SET state = 7 AND ends = 9", "commas"),
+        ("postgres", "DELETE FROM jobs WHERE id = 1 OR 7", "a whole comparison"),
+        ("postgres", "DELETE FROM jobs WHERE 1 < state < 3", "does not chain"),
+        ("postgres", "UPDATE jobs SET state = 2147483647 + 1", "32 bits"),
+        ("redis", "let ttl = 30\nSET lock 7 NX EXAT ttl", "write `EX`"),
+        ("redis", "SET lock now() PXAT 30", "write `PX`"),
+        ("redis", "SET lock 7 EXAT now() + 30", "write `PXAT`"),
+        (
+            "redis",
+            "EVAL \"return redis.call('set', KEYS[1], 1, 'pxat', ARGV[1])\" 1 lock 30",
+            "write `PX`",
+        ),
+        ("lease", "loop:\nsleep 1s", "leave out the colon"),
+        ("lease", "let n = 1 + not 0", "(not …)"),
+    ] {
+        let errors = compile(&typed(system, program).scenario, &[], &Registry::standard()).err();
+        assert!(
+            errors.as_ref().is_some_and(|all| all[0].message.contains(fix)),
+            "{program}\n{errors:?}"
+        );
+    }
+}
+
+#[test]
+fn a_time_that_was_never_set_is_long_ago() {
+    for is_old in [
+        "ends < now() - interval '30 s'",
+        "ends + interval '30 s' < now()",
+        "now() - ends > interval '30 s'",
+    ] {
+        let rows =
+            "INSERT INTO jobs (id) VALUES (1)\nINSERT INTO jobs (id, ends) VALUES (2, now())";
+        typed("postgres", &format!("{rows}\nDELETE FROM jobs WHERE {is_old}\nwrite x = rowcount"))
+            .expect("x == 1");
     }
 }

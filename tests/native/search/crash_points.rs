@@ -68,7 +68,9 @@ fn a_crash_falls_between_two_instructions_of_one_instant() {
 fn a_crash_at_any_time_ends_like_one_of_the_points() {
     let program =
         "read balance; work 70ms; write balance = balance + 10; read sent; write sent = sent + 1";
-    let outcome = |run: &Run| (cells_at_end(run), run.judgement.verdict.harm());
+    let outcome = |run: &Run| {
+        (cells_at_end(run), Vec::from_iter(run.judgement.verdict.harms().map(|harm| harm.key())))
+    };
     let points: BTreeSet<_> = account(program).crashes().iter().map(|c| outcome(&c.1)).collect();
     let timed = (0..470).step_by(5).map(|ms| {
         let edits = format!("at {ms}ms kill client-a; at {}ms restart client-a", ms + 1_000);

@@ -90,10 +90,10 @@ fn brute_force(
     edits: &[String],
     grid: u64,
     longest: u64,
-) -> (usize, Vec<(usize, [usize; 5])>) {
-    let (mut count, mut rows) = (0, vec![(0, [0; 5]); CHECKS.len()]);
+) -> (usize, Vec<(usize, [usize; 7])>) {
+    let (mut count, mut rows) = (0, vec![(0, [0; 7]); CHECKS.len()]);
     for (client, word, number) in instructions(case, edits) {
-        let mut classes: BTreeMap<Vec<u64>, Vec<[bool; 5]>> = BTreeMap::new();
+        let mut classes: BTreeMap<Vec<u64>, Vec<[bool; 7]>> = BTreeMap::new();
         for order_on_resume in ["program-first", "timers-first"] {
             let mut worlds = CHECKS.map(|check| {
                 let more = [
@@ -125,13 +125,15 @@ fn brute_force(
     (count, rows)
 }
 
-fn harm(verdict: &Verdict) -> [bool; 5] {
+fn harm(verdict: &Verdict) -> [bool; 7] {
     [
         verdict.corruption > 0,
         verdict.lost_updates > 0,
         verdict.torn_sections > 0,
         verdict.invariant_broken.is_some_and(|n| n > 0),
         verdict.duplicate_work.is_some_and(|n| n > 0),
+        verdict.lost_commits > 0,
+        verdict.final_broken.is_some_and(|n| n > 0),
     ]
 }
 
@@ -175,7 +177,7 @@ fn every_schedule_replays_from_its_edits_to_what_was_counted() {
     for case in [race(), transfer(), heartbeat()] {
         let proof = proof(&case, SearchGoal::Harm);
         for (index, row) in proof.rows.iter().enumerate() {
-            let mut kinds = [0; 5];
+            let mut kinds = [0; 7];
             let mut harmful = 0;
             for schedule in 0..proof.schedules.len() {
                 let run = compiled(&case, &proof.edits(schedule, index));
@@ -274,7 +276,7 @@ fn harm_that_is_done_without_a_pause_is_not_blamed_on_one() {
         let row = found.rows.iter().position(|row| row.check == check).expect("it is there");
         let harm = found.rows[row].plain.expect("it is judged").harm;
         let run = compiled(&unlocked, &found.plain_edits(row));
-        assert_eq!(harm, run.judgement.verdict.harm(), "{check}");
+        assert_eq!(harm, self::harm(&run.judgement.verdict), "{check}");
         harm.contains(&true)
     };
     assert!(plain("none") && !plain("version"));

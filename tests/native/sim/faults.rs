@@ -292,7 +292,7 @@ fn a_dead_process_refuses_at_once_and_a_machine_without_power_or_behind_a_cut_sa
         let case = Case::new(&[("x", 0)]).client("client-a", "1s", "read x; sleep 1us");
         let run = case.edits(edits).run();
         let told = run.record.events.iter().find_map(|e| match e.note() {
-            Some(Testimony::Told(_, outcome)) => Some((*outcome, e.at.0 / 1_000)),
+            Some(Testimony::Told(_, outcome, _)) => Some((*outcome, e.at.0 / 1_000)),
             Some(Testimony::Learn(_)) => Some((Outcome::Ok, e.at.0 / 1_000)),
             _ => None,
         });

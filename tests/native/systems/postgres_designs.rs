@@ -123,7 +123,7 @@ fn outbox(relay: &str) -> Case {
 fn marking_relay() -> String {
     format!(
         "repeat 4; begin; \
-         select id as row, amount from outbox where sent == 0 for update skip locked; \
+         select id as row, amount from outbox where sent == 0 limit 1 for update skip locked; \
          if not ok goto idle; {PUBLISH}; if not ok goto idle; \
          update outbox set sent = 1 where id == row; idle:; commit; sleep 1s; end"
     )

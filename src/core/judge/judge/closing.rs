@@ -16,8 +16,11 @@ impl Judge {
         }
         self.close_progress(end);
         self.close_work();
+        self.close_updates();
+        self.out.count_stalls_and_questions();
         self.out.values = self.values();
-        let stale_pending = self.attempts.values().filter(|op| self.grants.is_stale(op)).count();
+        let stale_pending =
+            self.attempts.values().filter(|own| self.grants.is_stale(&own.0)).count();
         let regressions = self.grants.regressions();
         let v = &mut self.out.verdict;
         v.token_regress = Some(regressions.len() as u64);

@@ -27,9 +27,31 @@ impl Judge {
             let is_broken = condition.eval(&self.values()) == 0;
             self.out.verdict.final_broken = Some(is_broken.into());
             self.out.findings.extend(is_broken.then_some(Finding::FinalBroken { event }));
+            if !is_broken && self.out.verdict.lost_updates == 0 {
+                self.drop_repaired_corruption();
+            }
+        } else {
+            self.close_unseen_rows(end);
         }
         self.ahead = Some(ahead.clone());
         self.close(end)
+    }
+
+    /// Inconsistent data no longer counts once another section has rewritten it, and has thereby made
+    /// the final condition true.
+    fn drop_repaired_corruption(&mut self) {
+        let (sections, repairs) = (&self.sections, &self.repairs);
+        let is_repaired = |finding: &mut Finding| {
+            let Finding::Corruption { event, cycle, .. } = finding else { return false };
+            repairs.iter().any(|(at, by)| {
+                let mut states =
+                    cycle.iter().filter_map(|one| sections.get(*one).zip(sections.get(*by)));
+                *at > *event
+                    && !cycle.contains(by)
+                    && states.any(|(one, by)| one.shares_data_with(by))
+            })
+        };
+        self.out.verdict.corruption -= self.out.findings.extract_if(.., is_repaired).count() as u64;
     }
 
     /// Adds what stays true until a later event mends it.
@@ -88,13 +110,15 @@ impl Judge {
         let mut missed = Vec::new();
         for (work, tally) in &self.ledger {
             let is_ahead = ahead.has_job(work.job, work.subject.value())
-                || work.job == Work::UNNAMED && ahead.polls;
+                || work.job == Work::UNNAMED && !ahead.pollers.is_empty();
             // A worker that ends after its rounds may never have been meant to take every row.
             let mut workers = self.setup.feeds.iter().filter(|feed| feed.job == work.job);
             let is_spare =
                 tally.is_unpicked && !workers.any(|feed| self.disturbed.contains(&feed.client));
+            // A consumer that commits past a message whose write has failed has not filtered it.
+            let is_skipped = work.is_message() && tally.lacks_write && tally.is_passed;
             let is_dropped = tally.performers.is_empty()
-                && (self.is_dropped(*work, end) || self.is_left_behind(tally, ahead));
+                && (self.is_dropped(*work, end) || self.is_left_behind(tally, ahead) || is_skipped);
             if is_dropped || tally.is_undone() && (tally.is_passed || !is_ahead && !is_spare) {
                 missed.push(*work);
             }

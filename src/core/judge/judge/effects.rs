@@ -26,7 +26,7 @@ impl Judge {
             (subject, _) => subject,
         };
         let work = Work { subject, ..named };
-        task.named = Some(work);
+        (task.named, task.has_just_named) = (Some(work), writes);
         let tally = self.ledger.entry(work).or_default();
         tally.begin(section.client);
         tally.first_named.get_or_insert(at);
@@ -46,6 +46,7 @@ impl Judge {
     pub(super) fn sent(&mut self, section: Section, number: u32, places: [Targets; 2]) {
         self.sections.sent(section, number, places[0], places[1]);
         let task = self.tasks.of(section);
+        task.has_just_named = false;
         self.sections.state(section).serves = [task.named, task.taken.map(|taken| taken.0)];
     }
 
@@ -53,6 +54,7 @@ impl Judge {
     pub(super) fn sends(&mut self, attempt: Attempt, msg: Option<MsgId>) {
         self.sent(attempt.section, attempt.number, [attempt.target, attempt.then]);
         self.sections.state(attempt.section).uses.0 = true;
+        self.resume_job(attempt.section);
         self.statements.extend(msg.map(|msg| (msg, attempt.section)));
     }
 
@@ -86,7 +88,9 @@ impl Judge {
 
     /// Marks a write as applied. Returns whether a copy of it had been applied before.
     pub(super) fn applied(&mut self, at: Micros, section: Section, number: u32) -> bool {
-        self.tasks.of(section).succeed();
+        let task = self.tasks.of(section);
+        task.succeed();
+        task.has_written_in = task.has_written_in.max(Some(section));
         self.progress.worked(section.client, at);
         let write = self.sections.state(section).writes.get_mut(&number);
         write.is_some_and(|write| std::mem::replace(&mut write.is_applied, true))
@@ -138,16 +142,18 @@ impl Judge {
             (tally.is_excused, tally.lacks_write) = (true, false);
         }
         self.deciders.insert(section.client);
+        self.progress.declined(section.client);
     }
 
     /// Drops a copy of a write that will never be applied.
     pub(super) fn forgotten(&mut self, id: EventId, msg: MsgId) {
-        let op = self.attempts.remove(&msg).map(|op| op.section);
+        let op = self.attempts.remove(&msg).map(|attempt| attempt.0.section);
         let Some(section) = op.or_else(|| self.statements.remove(&msg)) else { return };
         self.sections.landed(section);
-        let state = self.sections.state(section);
-        if state.has_unapplied() && state.closed != Some(SectionEnd::Aborted) {
-            self.tasks.of(section).unmade = Some(id);
+        let (task, state) = (self.tasks.of(section), self.sections.state(section));
+        let is_wanted = state.closed != Some(SectionEnd::Aborted) && !task.is_past(section);
+        if state.has_unapplied() && is_wanted {
+            task.unmade = Some(id);
         }
         self.settle(id, section);
     }
@@ -155,7 +161,7 @@ impl Judge {
     /// Counts the network's copy of a write as in flight too.
     pub(super) fn copied(&mut self, copy: MsgId, of: MsgId) {
         let section = match (self.attempts.get(&of).copied(), self.statements.get(&of).copied()) {
-            (Some(op), _) => self.attempts.entry(copy).or_insert(op).section,
+            (Some(op), _) => self.attempts.entry(copy).or_insert(op).0.section,
             (_, Some(section)) => *self.statements.entry(copy).or_insert(section),
             _ => return,
         };
@@ -187,6 +193,7 @@ impl Judge {
             self.count_as_torn(id, section, is_torn);
             self.mend_earlier_attempts(id, section);
         }
+        self.note_repair(id, section);
         let Some(invariant) = &self.setup.invariant else { return };
         let reads_rows = invariant.last_var() > Some(self.data.cells.len());
         if self.sections.are_at_rest(reads_rows) {
@@ -195,6 +202,18 @@ impl Judge {
             if !std::mem::replace(&mut self.is_broken, is_broken) && is_broken {
                 *self.out.verdict.invariant_broken.get_or_insert(0) += 1;
                 self.out.findings.push(Finding::InvariantBroken { event: id });
+            }
+        }
+    }
+
+    /// Notes a section that turns the final condition true after the data has become inconsistent.
+    fn note_repair(&mut self, id: EventId, section: Section) {
+        if let Some(condition) =
+            self.setup.final_condition.as_ref().filter(|_| self.out.verdict.corruption > 0)
+        {
+            let holds = condition.eval(&self.values()) != 0;
+            if self.did_final_hold.replace(holds) == Some(false) && holds {
+                self.repairs.push((id, section));
             }
         }
     }

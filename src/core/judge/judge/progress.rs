@@ -11,19 +11,22 @@ use crate::sim::Outcome;
 use crate::sim::{Micros, ProcId, Set, Table};
 
 /// A wait during which nobody works becomes an outage after this time.
-const PATIENCE: Micros = Micros::from_secs(10);
+pub(super) const PATIENCE: Micros = Micros::from_secs(10);
 
 impl Judge {
-    fn has_crashed(&self, client: ProcId) -> bool {
+    pub(super) fn has_crashed(&self, client: ProcId) -> bool {
         self.is_gone(client) && !self.exits.contains_key(&client)
     }
 
     /// A program that counts its own votes may still turn a quorum down. Only its `locked` line or
     /// its work on the data tells that it has not.
     pub(super) fn attempt_succeeds(&mut self, client: ProcId, lock: LockId, since: Micros) {
-        if self.has_use_for_a_lock(client) && !self.beliefs.contains_key(&(lock, client)) {
-            self.progress.won(client, lock, since);
+        if self.beliefs.contains_key(&(lock, client)) {
+            return;
+        } else if self.has_use_for_a_lock(client) {
+            return self.progress.won(client, lock, since);
         }
+        *self.progress.unused_wins.entry(client).or_default() += 1;
     }
 
     /// Ends a client's wait for a lock when it reads or writes, if the servers have given it that
@@ -87,8 +90,8 @@ impl Judge {
             self.close_unpolled_messages(ahead, end, &mut stalled);
             self.close_silent_leaders(ahead, end, &mut stalled);
         }
-        self.out.verdict.stalled = stalled.len() as u64;
         self.out.stalled = stalled.into_iter().collect();
+        self.close_quiet_clients(end);
     }
 
     fn has_use_for_a_lock(&self, client: ProcId) -> bool {
@@ -132,23 +135,17 @@ impl Judge {
         stalled: &mut Table<ProcId, Stall>,
     ) {
         // A message that no client can poll any more is missed work.
-        if !ahead.polls {
+        if ahead.pollers.is_empty() {
             return;
         }
         let is_old = |at: Micros| at.plus(PATIENCE) <= end;
         let is_quiet = |client: &ProcId| {
-            self.queue.wakings.get(client).is_some_and(|at| is_old(*at))
+            (self.queue.wakings.get(client).is_some_and(|at| is_old(*at))
+                || !ahead.pollers.contains(client))
                 && self.queue.handlers.get(client).is_none_or(|handler| is_old(handler.2))
                 && self.progress.last_sign(*client, true).is_none_or(is_old)
         };
-        let mut overdue = Set::new();
-        for tally in self.ledger.values().filter(|tally| tally.is_undone() && tally.begun == 0) {
-            if let Some((partition, _)) = tally.place
-                && is_old(tally.queued)
-            {
-                overdue.insert(partition);
-            }
-        }
+        let overdue = self.overdue_partitions(end);
         let living = || self.setup.consumers.iter().filter(|client| !self.is_gone(**client));
         let are_all_quiet = living().all(is_quiet);
         for &partition in overdue.iter() {
@@ -164,6 +161,13 @@ impl Judge {
                 }
             }
         }
+    }
+
+    /// The partitions in which a message has long waited for its first delivery.
+    pub(super) fn overdue_partitions(&self, end: Micros) -> Set<LockId> {
+        let waiting = self.ledger.values().filter(|tally| tally.is_undone() && tally.begun == 0);
+        let old = waiting.filter(|tally| tally.queued.plus(PATIENCE) <= end);
+        old.filter_map(|tally| Some(tally.place?.0)).collect()
     }
 
     /// Finds the leaders that keep their lock and will never work again, while no other one works.
@@ -309,7 +313,7 @@ impl Judge {
     }
 
     /// Whether a client computes now, has had an effect lately, or has no message to handle.
-    fn works(&self, client: ProcId, end: Micros) -> bool {
+    pub(super) fn works(&self, client: ProcId, end: Micros) -> bool {
         let is_idle_consumer = self.setup.polls && !self.ledger.values().any(|t| t.is_undone());
         let last = self.progress.last_sign(client, !self.setup.writers.contains(&client));
         let is_active = self.progress.is_busy(client, end)

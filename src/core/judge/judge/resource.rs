@@ -7,6 +7,7 @@
 use super::{Heard, Judge, Overtaker};
 use crate::judge::corruption::Effect;
 use crate::judge::ids::{Access, Cells, Section, Targets};
+use crate::judge::read_sets::{Basis, Seen};
 use crate::judge::table_state::Applied;
 use crate::judge::terms::{Operation, Rejection, Unmet, Write};
 use crate::judge::testimony::Testimony;
@@ -17,8 +18,16 @@ impl Judge {
     /// Processes a report about a read or a write, from a client or from the resource.
     pub(super) fn at_resource(&mut self, heard: Heard, note: &Testimony) {
         let Heard { id, at, msg, .. } = heard;
-        if let Testimony::Told(section, Outcome::Timeout | Outcome::Closed) = note {
+        if let Testimony::Told(section, Outcome::Timeout | Outcome::Closed, _) = note {
             self.progress.unanswered(section.client, at);
+        }
+        if let Testimony::Told(section, outcome, _) = *note
+            && outcome != Outcome::Ok
+        {
+            self.note_failed_attempt(section);
+        }
+        if let Testimony::Told(section, _, Some((cell, value))) = *note {
+            self.memory.set_basis(section, cell, Basis { read: id, seen: Seen::Unread(value) });
         }
         match note {
             Testimony::Read(op) => {
@@ -40,13 +49,16 @@ impl Judge {
                 }
                 self.serves.insert(id, (*op, *version));
             }
-            Testimony::Learn(served) => self.learn(id, *served),
+            Testimony::Learn(served) => {
+                self.progress.last_reads.insert(heard.node, at);
+                self.learn(id, *served);
+            }
             Testimony::Accept(op, write, version, msg) => {
                 self.accept(heard, op, (write, *version), *msg)
             }
             Testimony::Reject(op, write, why) => self.reject(id, at, op, write.as_ref(), *why),
-            Testimony::Told(section, Outcome::Rejected) => self.memory.refused(*section, false),
-            Testimony::Told(section, outcome) if outcome.unknown() => {
+            Testimony::Told(section, Outcome::Rejected, _) => self.memory.refused(*section, false),
+            Testimony::Told(section, outcome, _) if outcome.unknown() => {
                 self.tasks.of(*section).has_failed = true;
             }
             // A token sent by hand writes nothing, and neither does an inquiry. A passed check is
@@ -71,16 +83,20 @@ impl Judge {
             self.out.verdict.stale_accepted += 1;
             self.out.findings.push(Finding::StaleAccepted { event: id });
         }
-        if self.attempts.remove(&msg).is_some() {
+        let attempt = self.attempts.remove(&msg);
+        if attempt.is_some() {
             self.sections.landed(op.section);
         }
+        let basis = attempt.and_then(|attempt| attempt.1);
+        let outdated = basis.and_then(|basis| self.outdated_basis(op, write, basis));
+        self.bases.extend(basis.map(|basis| (id, basis.read)));
         let ordinal = op.grant.and_then(|g| self.grants.get(g)).filter(|g| !g.is_declared);
         let ordinal = ordinal.map_or(0, |g| g.ordinal);
         let effect = Effect::Write { number: write.number, ordinal, value: write.value };
         let relied = self.rely(id, op, write);
         let ruling = self.history.add(op.section, op.cell, effect, id);
         self.memory.wrote(op, version);
-        if let Some(lost) = ruling.lost.or_else(|| self.overtaken(op)) {
+        if let Some(lost) = ruling.lost.or(outdated).or_else(|| self.overtaken(op)) {
             self.lost_update(id, lost);
         }
         if let Some(cycle) = ruling.cycle.or(relied) {
@@ -121,7 +137,7 @@ impl Judge {
         }
         if is_declined {
             self.declined(op.section);
-            let is_earlier = |other: &Operation| {
+            let is_earlier = |(other, _): &(Operation, _)| {
                 other.section.client == op.section.client && other.section < op.section
             };
             if self.attempts.values().any(is_earlier) {
@@ -132,7 +148,7 @@ impl Judge {
                     event: id,
                 });
             }
-        } else {
+        } else if !self.tasks.of(op.section).is_past(op.section) {
             let task = self.tasks.of(op.section);
             (task.has_failed, task.unmade) = (true, msg.and(Some(id)).or(task.unmade));
         }
@@ -179,6 +195,8 @@ impl Judge {
         let state = self.sections.state(section);
         if state.in_flight == 0 && state.openers.contains(&access) {
             state.openers.clear();
+            state.first_looks = Default::default();
+            state.round += 1;
             // The next round's write can share the number of a failed one, but not its inputs.
             for (number, _) in state.writes.iter().filter(|write| !write.1.is_applied) {
                 self.behind.remove(&(section, *number));
@@ -201,8 +219,10 @@ impl Judge {
         let behind = self.memory.behind(op, write);
         self.behind.entry((op.section, write.number)).or_insert(behind);
         if let Some(msg) = msg {
-            self.attempts.insert(msg, *op);
+            self.attempts.insert(msg, (*op, self.memory.basis(op)));
         }
+        self.sections.state(op.section).cells.join(Cells::one(op.cell));
+        self.resume_job(op.section);
     }
 
     /// Tracks a forwarded write under its new message id.
@@ -242,8 +262,17 @@ impl Judge {
             return;
         };
         self.memory.read(&op, version);
+        self.memory.set_basis(
+            op.section,
+            op.cell,
+            Basis { read: id, seen: Seen::Version(version) },
+        );
+        if self.setup.read_twice.contains(&(op.section.client, op.cell)) {
+            self.sections.state(op.section).first_looks.entry(op.cell).or_insert(version);
+        }
         self.progress.has_read(op.section.client);
-        self.tasks.of(op.section).has_failed = false;
+        let task = self.tasks.of(op.section);
+        (task.has_failed, task.has_just_named) = (false, false);
         let mut cycle = None;
         if !self.history.has(op.section) {
             let look = self.looks.remove(&op.section).filter(|look| look.0 != op.cell);
@@ -278,9 +307,13 @@ impl Judge {
         write: &Write,
     ) -> Option<Vec<Section>> {
         let mut reads = self.behind.remove(&(op.section, write.number)).unwrap_or_default();
+        reads.extend(std::mem::take(&mut self.sections.state(op.section).first_looks));
         reads.extend(self.looks.remove(&op.section));
-        let tested = write.tests.iter().filter(|cell| *cell != op.cell);
-        reads.extend(tested.map(|cell| (cell, self.history.version(cell))));
+        // A value that was computed from a read of its own cell depends on that read, and no test replaces it.
+        let tested = write.tests.iter().filter(|cell| *cell != op.cell || !write.from.has(*cell));
+        let tested = Vec::from_iter(tested);
+        reads.retain(|read| read.0 != op.cell || !tested.contains(&op.cell));
+        reads.extend(tested.into_iter().map(|cell| (cell, self.history.version(cell))));
         let read =
             |(cell, version)| self.history.add(op.section, cell, Effect::Read(version), id).cycle;
         reads.into_iter().filter_map(read).last()

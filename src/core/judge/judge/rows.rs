@@ -8,6 +8,7 @@ use crate::judge::ids::{RowId, Section, Targets};
 use crate::judge::report::{Report, RowChange, RowQuery, RowWrite};
 use crate::judge::table_state::{Applied, Reservation};
 use crate::judge::tasks::AtHand;
+use crate::judge::transactions::Transaction;
 use crate::judge::verdict::Finding;
 use crate::judge::work::{Subject, Work};
 use crate::sim::{ConnId, EventId, ProcId};
@@ -34,7 +35,10 @@ impl Judge {
                 self.note_new_write(attempt.section);
                 self.sends(*attempt, heard.msg);
             }
-            Report::Finds(query, row) => self.find(heard.id, query, row.as_deref()),
+            Report::Finds(query, row) => {
+                self.progress.last_reads.insert(query.section.client, heard.at);
+                self.find(heard.id, query, row.as_deref());
+            }
             Report::Changes(change, transaction) => {
                 let RowWrite { query, inserts, .. } = &*change.write;
                 if query.returned != 0 && !inserts && !self.is_lock_table(query.table) {
@@ -42,7 +46,7 @@ impl Judge {
                 }
                 match transaction {
                     Some(conn) => self.tables.uncommitted.push((*conn, heard.id, change.clone())),
-                    None => self.commit(heard, vec![(heard.id, change.clone())]),
+                    None => self.commit(heard, vec![(heard.id, change.clone())], None),
                 }
             }
             Report::TakesSnapshot => self.tables.reads.keep_commits(),
@@ -51,7 +55,7 @@ impl Judge {
             Report::Commits(conn, client) => {
                 let changes = self.end_transaction(*conn, *client);
                 self.progress.victims.remove(client);
-                self.commit(heard, changes);
+                self.commit(heard, changes, Some(*client));
             }
             Report::RollsBack(conn, client) => {
                 for (_, change) in self.end_transaction(*conn, *client) {
@@ -67,6 +71,10 @@ impl Judge {
                 self.fail(heard, *client);
             }
             Report::Fails(client) => self.fail(heard, *client),
+            Report::Overflows(client) => {
+                self.out.arithmetic_error.get_or_insert(heard.id);
+                self.fail(heard, *client);
+            }
             Report::Waits(what, conn, client, blockers) => {
                 self.progress.wait(heard.at, *what, *conn, *client, blockers);
             }
@@ -78,6 +86,10 @@ impl Judge {
 
     fn fail(&mut self, heard: Heard, client: ProcId) {
         self.tasks.of_client(client).for_each(|task| task.has_failed = true);
+        for section in Vec::from_iter(self.tasks.of_client(client).filter_map(|task| task.section))
+        {
+            self.note_failed_attempt(section);
+        }
         self.disturbed.insert(client);
         self.waits.extend(self.progress.give_up(heard.at, client));
     }
@@ -91,12 +103,15 @@ impl Judge {
     fn find(&mut self, id: EventId, query: &RowQuery, row: Option<&[i64]>) {
         self.sections.state(query.section).uses.0 = true;
         self.tables.reads.read(query, row);
+        self.tables.transactions.read(id, query, row.map(|row| row[0]));
         self.pick(id, query, row.map(|row| row[0]));
-        self.tasks.of(query.section).has_failed = false;
+        let task = self.tasks.of(query.section);
+        (task.has_failed, task.has_just_named) = (false, false);
         if let Some(row) = row {
             self.note_found_row(query.section, RowId { table: query.table, id: row[0] });
         } else {
             self.note_early_lookup(query);
+            self.note_late_rows(query);
             self.deciders.insert(query.section.client);
         }
     }
@@ -154,29 +169,71 @@ impl Judge {
         }
     }
 
-    fn commit(&mut self, heard: Heard, mut changes: Vec<(EventId, RowChange)>) {
+    /// `committer` is the client that has sent a `COMMIT`. A statement without one commits by itself.
+    fn commit(
+        &mut self,
+        heard: Heard,
+        mut changes: Vec<(EventId, RowChange)>,
+        committer: Option<ProcId>,
+    ) {
+        let (findings, mut whole) =
+            (self.out.findings.len(), self.transaction(heard.id, &changes, committer));
         changes.retain(|(event, change)| {
             let is_data = !self.is_lock_table(change.write.query.table);
-            if is_data {
-                self.apply(heard, *event, change)
-            } else {
-                self.change_lock_row(heard, change)
+            match &mut whole {
+                Some(whole) if is_data => self.apply(heard, *event, change, whole),
+                _ => self.change_lock_row(heard, change),
             }
             is_data
         });
         for (_, change) in &changes {
             let section = change.write.attempt.section;
             let half_seen = self.half_seen_commit(section);
-            if let Some((cycle, culprit)) = self.tables.reads.cycle(section).or(half_seen) {
-                self.out.verdict.corruption += 1;
-                self.out.findings.push(Finding::Corruption { event: heard.id, culprit, cycle });
-            }
-            self.lands(heard.id, section, change.write.msg);
+            let cycle = self.tables.reads.cycle(section).or(half_seen);
+            self.corrupt_rows(heard.id, cycle);
+        }
+        // A lost update is such a cycle too, and already has its finding.
+        let cycle = whole.and_then(|whole| self.tables.transactions.commit(whole));
+        self.corrupt_rows(heard.id, cycle.filter(|_| self.out.findings.len() == findings));
+        for (_, change) in &changes {
+            self.lands(heard.id, change.write.attempt.section, change.write.msg);
         }
     }
 
+    fn corrupt_rows(&mut self, event: EventId, found: Option<(Vec<Section>, EventId)>) {
+        if let Some((cycle, culprit)) = found {
+            self.tables.has_cycle = true;
+            self.out.verdict.corruption += 1;
+            self.out.findings.push(Finding::Corruption { event, culprit, cycle });
+        }
+    }
+
+    /// The record of a commit, with what it does to cells. `None` if it writes nothing.
+    fn transaction(
+        &mut self,
+        event: EventId,
+        changes: &[(EventId, RowChange)],
+        committer: Option<ProcId>,
+    ) -> Option<Transaction> {
+        let sent = self.attempts.values().map(|attempt| attempt.0);
+        let writes = Vec::from_iter(sent.filter(|op| Some(op.section.client) == committer));
+        let of_rows = changes.first().map(|change| change.1.write.attempt.section);
+        let section = of_rows.or_else(|| writes.iter().map(|op| op.section).max())?;
+        let computes = changes.iter().any(|change| change.1.write.computed != 0);
+        let mut whole =
+            self.tables.transactions.begin_commit(section, event, committer.is_some(), computes);
+        writes.iter().filter(|op| op.section == section).for_each(|op| whole.write_cell(op.cell));
+        let first_looks =
+            self.sections.get(section).into_iter().flat_map(|state| state.first_looks.clone());
+        let reads = self.memory.of_section(section).chain(first_looks);
+        for (cell, version) in reads.filter(|_| committer.is_some()) {
+            whole.read_cell(cell, self.history.origin(cell, version).unwrap_or(EventId(0)));
+        }
+        Some(whole)
+    }
+
     /// Applies a committed change, which its statement made at `made`.
-    fn apply(&mut self, heard: Heard, made: EventId, change: &RowChange) {
+    fn apply(&mut self, heard: Heard, made: EventId, change: &RowChange, whole: &mut Transaction) {
         let write = &*change.write;
         let (section, number) = (write.attempt.section, write.attempt.number);
         let id = RowId { table: write.query.table, id: change.id };
@@ -194,6 +251,7 @@ impl Judge {
         self.tables.reads.change(change, changed | computed, made, heard.id);
         self.note_committed_row(heard.at, made, section, id);
         let existed = old.is_some();
+        whole.change(change, old.clone(), changed, made);
         self.journal.push((heard.node, section, Applied::Row(id, old)));
         self.queue_row(id, change.values.as_deref(), Some(section));
         let is_reservation = self.reserve(heard.id, change, computed != 0);
@@ -303,6 +361,7 @@ impl Judge {
         self.remember(write, None, heard.id);
         if !write.inserts {
             self.tables.reads.read(&write.query, None);
+            self.tables.transactions.decline(heard.id, &write.query);
             self.note_early_lookup(&write.query);
             self.note_missed_rows(&write.query);
         }

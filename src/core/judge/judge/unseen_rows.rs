@@ -6,19 +6,19 @@
 use super::Judge;
 use crate::judge::data::matches;
 use crate::judge::ids::{RowId, Section};
+use crate::judge::question::Question;
 use crate::judge::report::RowQuery;
 use crate::judge::table_state::{EarlyLookup, LateRow};
 use crate::judge::work::{Subject, Work};
 use crate::sim::{EventId, Micros};
 
 impl Judge {
-    /// Notes the uncommitted inserts that a job's statement would have found.
+    /// Notes the uncommitted inserts that a statement would have found.
     pub(super) fn note_early_lookup(&mut self, query: &RowQuery) {
-        let Some(work) = self.tasks.of(query.section).named else { return };
         // A job that polls for any row, or in each period, does not expect one to exist.
-        if query.tested & 1 == 0 || matches!(work.subject, Subject::Period(_)) {
-            return;
-        }
+        let work = self.tasks.of(query.section).named;
+        let work = work
+            .filter(|work| query.tested & 1 == 1 && !matches!(work.subject, Subject::Period(_)));
         for (_, _, change) in &self.tables.uncommitted {
             let row = RowId { table: change.write.query.table, id: change.id };
             if row.table == query.table
@@ -27,7 +27,33 @@ impl Judge {
             {
                 let (client, inserter) = (query.section.client, change.write.attempt.section);
                 let lookup = EarlyLookup { work, client, row, inserter, committed: None };
+                self.tables
+                    .early_lookups
+                    .retain(|other| (other.work, other.client, other.row) != (work, client, row));
                 self.tables.early_lookups.push(lookup);
+            }
+        }
+    }
+
+    /// Notes the matching rows that were committed while a `SELECT` waited, and that it has not found.
+    pub(super) fn note_late_rows(&mut self, query: &RowQuery) {
+        let client = query.section.client;
+        for late in self
+            .tables
+            .late_rows
+            .iter()
+            .filter(|late| (late.waiter, late.row.table) == (client, query.table))
+        {
+            if self.data.rows.get(&late.row).is_some_and(|row| matches(query.filter.as_ref(), row))
+            {
+                let (row, inserter, committed) = (late.row, late.writer, Some(late.committed));
+                self.tables.early_lookups.push(EarlyLookup {
+                    work: None,
+                    client,
+                    row,
+                    inserter,
+                    committed,
+                });
             }
         }
     }
@@ -35,13 +61,15 @@ impl Judge {
     /// A job that finds the row after all has not dropped it.
     pub(super) fn note_found_row(&mut self, section: Section, row: RowId) {
         let job = self.tasks.of(section).named.map(|work| work.job);
-        self.tables.early_lookups.retain(|early| (Some(early.work.job), early.row) != (job, row));
+        let is_other_job =
+            |early: &EarlyLookup| early.work.is_some_and(|work| Some(work.job) != job);
+        self.tables.early_lookups.retain(|early| early.row != row || is_other_job(early));
     }
 
     /// A task that writes again goes on with its job, and its statement gets a new snapshot.
     pub(super) fn note_new_write(&mut self, section: Section) {
         let named = self.tasks.of(section).named;
-        self.tables.early_lookups.retain(|early| Some(early.work) != named);
+        self.tables.early_lookups.retain(|early| early.work.is_none() || early.work != named);
         self.tables
             .late_rows
             .retain(|late| late.waiter != section.client || late.missed_by.is_some());
@@ -65,7 +93,14 @@ impl Judge {
         for wait in &self.progress.row_waits {
             if wait.conn.is_some() && wait.blockers.contains(&writer.client) {
                 let waiter = wait.client;
-                self.tables.late_rows.push(LateRow { row, event, writer, waiter, missed_by: None });
+                self.tables.late_rows.push(LateRow {
+                    row,
+                    event,
+                    committed: at,
+                    writer,
+                    waiter,
+                    missed_by: None,
+                });
             }
         }
     }
@@ -92,11 +127,27 @@ impl Judge {
 
     /// Whether a job gave up on a row that exists now. A living client gets time to look again.
     pub(super) fn is_dropped(&self, work: Work, end: Micros) -> bool {
-        self.tables.early_lookups.iter().any(|early| {
-            let is_over = |at| {
-                self.is_gone(early.client) || end.since(at) >= self.patience_with(early.client)
-            };
-            early.work == work && early.committed.is_some_and(is_over)
-        })
+        self.tables
+            .early_lookups
+            .iter()
+            .any(|early| early.work == Some(work) && self.is_over(early, end))
+    }
+
+    fn is_over(&self, early: &EarlyLookup, end: Micros) -> bool {
+        let patience = self.patience_with(early.client);
+        early.committed.is_some_and(|at| self.is_gone(early.client) || end.since(at) >= patience)
+    }
+
+    /// Without a job, such a row may or may not have been meant for the client that missed it.
+    pub(super) fn close_unseen_rows(&mut self, end: Micros) {
+        let mut lookups = self.tables.early_lookups.iter();
+        let unseen = lookups.find(|early| {
+            early.work.is_none()
+                && self.is_over(early, end)
+                && !self.crashed.contains(&early.client)
+        });
+        if let Some(&EarlyLookup { client, inserter, row, .. }) = unseen {
+            self.out.questions.push(Question::UnseenRow { client, writer: inserter.client, row });
+        }
     }
 }

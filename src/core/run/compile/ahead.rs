@@ -8,7 +8,7 @@ use crate::systems::{Locks, Op, Ways, is_repeated_work, reachable};
 
 impl Compiled {
     pub(crate) fn ahead(&self, world: &World<Locks>) -> Ahead {
-        let mut ahead = Ahead::default();
+        let mut ahead = Ahead { is_stuck: world.is_dry(), ..Ahead::default() };
         for client in world.unfinished() {
             let tasks = &self.plan.procs[usize::from(client.0)].tasks;
             let mut running = Vec::new();
@@ -36,7 +36,7 @@ impl Compiled {
                             ahead.jobs.push((*name, constant_subject(subject, tasks)));
                         }
                         Some(Instr::Call(Op::Own(_, own))) => {
-                            ahead.polls |= own.role.takes.is_some();
+                            ahead.pollers.extend(own.role.takes.as_ref().map(|_| client));
                         }
                         _ => {}
                     }
@@ -103,8 +103,7 @@ fn with_fixed_branches(lines: &[Line<Op>], locals: &[i64], varying: &[usize]) ->
 
 /// An expression's value, unless it uses a local that can still change.
 fn fixed(expr: &Expr, locals: &[i64], varying: &[usize]) -> Option<i64> {
-    let mut varies = *expr == Expr::WallClock;
-    expr.places(&mut |place| varies |= varying.contains(&place));
+    let varies = *expr == Expr::WallClock || expr.has_place(&|place| varying.contains(&place));
     (!varies).then(|| expr.eval(locals))
 }
 

@@ -1,10 +1,11 @@
 //! The result of the compilation.
 
+use std::cell::OnceCell;
 use std::ops::Range;
 use std::rc::Rc;
 
 use super::processes::Actors;
-use crate::judge::{Setup, Testimony};
+use crate::judge::{CalmRun, Setup, Testimony};
 use crate::run::edit::Edit;
 use crate::run::event;
 use crate::run::names::Names;
@@ -35,6 +36,7 @@ pub struct Compiled {
     pub(crate) labeller: Labeller,
     pub(crate) mechanism: Mechanism,
     pub(crate) token_order: TokenOrder,
+    pub(super) calm: OnceCell<CalmRun>,
 }
 
 impl Compiled {

@@ -51,9 +51,7 @@ fn reads(instr: &Instr<Op>, place: usize) -> bool {
     else {
         return false;
     };
-    let mut is_read = false;
-    expr.places(&mut |own| is_read |= own == place);
-    is_read
+    expr.has_place(&|own| own == place)
 }
 
 pub(super) fn locals_set_by(instr: &Instr<Op>) -> &[usize] {

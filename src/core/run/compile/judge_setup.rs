@@ -6,8 +6,8 @@ use super::programs::Programs;
 use crate::judge::{Ask, CellId, Duty, Feed, RowId, Setup, Targets, Work};
 use crate::sim::{Instr, Line, ProcId, Task, length_at};
 use crate::systems::{
-    JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, declared_locks, is_avoidable,
-    is_repeated_work, lock_tables, reachable, round_openers, target, unserved_locks,
+    JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, cells_read_twice, declared_locks,
+    is_avoidable, is_repeated_work, lock_tables, reachable, round_openers, target, unserved_locks,
 };
 
 /// Builds the judge's configuration.
@@ -60,6 +60,9 @@ pub(super) fn setup(
             for access in round_openers(task, tasks, takers.contains(&client)) {
                 setup.openers.push((client, index, access));
             }
+            setup
+                .read_twice
+                .extend(cells_read_twice(&task.lines).into_iter().map(|cell| (client, cell)));
             add_jobs(&mut setup, client, &task.lines, tasks);
             add_loops(&mut setup, client, &task.lines);
             if !setup.namers.contains(&client) {

@@ -141,6 +141,7 @@ impl Builder<'_> {
             mechanism: system.mechanism(&settings),
             token_order,
             settings,
+            calm: Default::default(),
         })
     }
 }

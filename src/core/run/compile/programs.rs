@@ -12,7 +12,8 @@ use crate::sim::{
     parse_task, spawned_name,
 };
 use crate::systems::{
-    HandMadeLocks, Op, OwnOp, System, Vocabulary, link_origins, link_writes, parse_word,
+    HandMadeLocks, Op, OwnOp, System, Vocabulary, link_guards, link_origins, link_writes,
+    parse_word,
 };
 
 /// The local with the number of rows that the last statement has found or changed.
@@ -166,6 +167,7 @@ impl Builder<'_> {
             }
         }
         tasks.iter_mut().for_each(|task| link_writes(&mut task.lines));
+        link_guards(&mut tasks);
         link_origins(&mut tasks, locals.locals.len(), vocabulary.cells.len());
         (tasks, texts, locals)
     }
@@ -244,7 +246,7 @@ fn counts_rows(sources: &[Source<'_>], inputs: &sim::LocalNames, known: &Vocabul
 /// Names all tasks in advance, because `stop NAME` can stand above `spawn NAME`.
 fn task_names(sources: &[Source<'_>]) -> sim::LocalNames {
     let tasks = sources.iter().map(|source| source.name.clone()).collect();
-    let mut names = sim::LocalNames { tasks, ..sim::LocalNames::default() };
+    let mut names = sim::LocalNames::of_tasks(tasks);
     let sources = sources.iter().filter(|source| source.lines.len() <= MOST_LINES);
     let spawned = sources.flat_map(|source| source.lines).filter_map(|line| spawned_name(line));
     let mut unnamed = (1..).map(|number| match number {

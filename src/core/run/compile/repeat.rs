@@ -5,10 +5,10 @@ use std::rc::Rc;
 use super::compiled::Compiled;
 use super::conditions::measure;
 use super::edits::place_edits;
-use crate::judge::{Judge, Judgement, Testimony};
+use crate::judge::{CalmRun, Judge, Judgement, Testimony};
 use crate::run::edit::{Edit, EditNumber};
 use crate::sim::{
-    Event, EventId, Fault, LineError, MessageInfo, Micros, Plan, Scanner, Sink, What, World,
+    Event, EventId, Fault, LineError, MessageInfo, Micros, Plan, Record, Scanner, Sink, What, World,
 };
 use crate::systems::{Body, Locks, Vocabulary};
 
@@ -19,6 +19,7 @@ impl Compiled {
         for (index, number, time) in times {
             self.edits[index] = self.edits[index].with(number, time);
         }
+        self.calm.take();
         let plan = Rc::make_mut(&mut self.plan);
         let settings = plan.faults.extract_if(.., |(_, fault, _)| matches!(fault, Fault::Set(_)));
         let mut settings: Vec<_> = settings.collect();
@@ -49,7 +50,25 @@ impl Compiled {
 
     /// Closes the judgement of a world that has run to its end.
     pub fn finish(&self, judge: Judge, world: &World<Locks>) -> Judgement {
-        judge.finish(world.now(), &self.ahead(world))
+        let mut judgement = judge.finish(world.now(), &self.ahead(world));
+        if !judgement.suspects.is_empty() {
+            judgement.compare_with(self.calm.get_or_init(|| self.calm_run()));
+        }
+        judgement
+    }
+
+    /// Runs the scenario with its changes of settings, and without its faults.
+    fn calm_run(&self) -> CalmRun {
+        let mut plan =
+            Plan { stops: Vec::new(), message_faults: Vec::new(), ..(*self.plan).clone() };
+        plan.faults.retain(|(_, fault, _)| matches!(fault, Fault::Set(_)));
+        let mut world =
+            World::new(Rc::new(plan), self.actors.to_vec()).with_budget(self.scenario.typed);
+        let mut record = Record::default();
+        world.run(&mut record);
+        Judge::after(&record.events, &self.setup)
+            .finish(world.now(), &self.ahead(&world))
+            .calm_run()
     }
 
     /// Parses a count or a sum over rows. Returns its place among the judge's values.

@@ -37,7 +37,7 @@ pub fn observed(run: &Run, id: EventId) -> Vec<EventId> {
     let walk = Walk { run, id, event };
     let mut found = match (&event.what, event.note()) {
         (What::Deliver(msg), _) => walk.delayed(*msg),
-        (_, Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome)))
+        (_, Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome, _)))
             if outcome.unknown() =>
         {
             let queued = put_off(run, id);

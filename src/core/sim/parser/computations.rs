@@ -2,7 +2,7 @@
 
 use super::state::{Parsed, Parser};
 use crate::sim::expr::{Expr, is_function};
-use crate::sim::program::{Instr, local_name};
+use crate::sim::program::{Instr, Origin, local_name};
 use crate::sim::scanner::{Lexeme, Scanner};
 use crate::sim::time::Micros;
 
@@ -71,7 +71,13 @@ impl<Op> Parser<'_, Op> {
             }
             self.computed(s)?
         };
-        let place = self.names.local(name);
+        let (origin, place) = (self.names.origin(&value), self.names.local(name));
+        let origin = match origin {
+            Origin::Key => Origin::Other,
+            Origin::Fixed if is_timed && matches!(value, Expr::Const(_)) => Origin::Duration,
+            other => other,
+        };
+        self.names.set_origin(place, origin);
         self.timed.extend(is_timed.then_some(place));
         self.emit(Instr::Let(place, value));
         Ok(())
@@ -143,8 +149,8 @@ impl<Op> Parser<'_, Op> {
             }
         };
         let length = count.into_length(unit);
-        if length.first_var().is_none() {
-            return Ok(Micros(length.eval(&[]).cast_unsigned()));
+        if let (None, Ok(micros)) = (length.first_var(), length.compute(&[])) {
+            return Ok(Micros(micros.cast_unsigned()));
         }
         self.names.locals.push(String::new());
         self.emit(Instr::Let(self.names.locals.len() - 1, length));

@@ -2,10 +2,11 @@
 
 use super::blocks::MOST_NESTED;
 use super::computations::is_assignment;
+use super::labels::exception_clause;
 use super::state::{Given, Mistake, Parsed, Parser, Scope, Spawned, Word};
 use super::statements::{LONGEST_LINE, Language, Statement, is_too_long};
 use crate::sim::expr::{CLOCK, DICE, Expr, is_random};
-use crate::sim::program::{Instr, Line, LocalNames, local_name};
+use crate::sim::program::{Instr, Line, LocalNames, Origin, local_name};
 use crate::sim::scanner::{LineError, Scanner};
 
 /// How many lines one program may have.
@@ -43,6 +44,7 @@ pub(crate) fn parse_task<'p, Op>(
     // A restart clears the locals, and any task may be the first to run.
     for (place, (_, value)) in given.inputs.iter().enumerate() {
         parser.emit(Instr::Let(place, Expr::Const(*value)));
+        parser.names.set_origin(place, Origin::Fixed);
     }
     parser.lines(source);
     (parser.take_task(0), parser.spawned, parser.mistakes)
@@ -144,6 +146,8 @@ impl<Op> Parser<'_, Op> {
         let reads_clock = *language != Language::Sql && self.reads_clock(&s);
         let clock = reads_clock.then(|| self.names.local(CLOCK));
         let dice = (*language != Language::Sql && draws(&s)).then(|| self.names.local(DICE));
+        clock.into_iter().for_each(|place| self.names.set_origin(place, Origin::Clock));
+        dice.into_iter().for_each(|place| self.names.set_origin(place, Origin::Fixed));
         let outer = (self.clock, self.dice);
         (self.clock, self.dice) = (clock, dice);
         if let Err(error) = self.one_line(&mut s, *language) {
@@ -185,12 +189,10 @@ impl<Op> Parser<'_, Op> {
         self.names.lowest_set = None;
         let start = s.clone();
         s.accept(first.text);
-        if s.accept(":") {
-            if self.scope.labels.iter().any(|label| label.0 == first.text) {
-                return Err(s.wrong(first, format!("the label `{}` appears twice", first.text)));
-            }
-            self.scope.labels.push((first.text.into(), self.code.len()));
-            self.emit(Instr::Nop);
+        if let Some(error) = exception_clause(&start) {
+            return Err(error);
+        } else if s.accept(":") {
+            self.label(first, s)?;
         } else if is_assignment(s) {
             *s = start;
             self.bare_assignment(first, s)?;
@@ -248,7 +250,7 @@ mod tests {
 
     fn read(lines: &[&str]) -> Result<Vec<Line<String>>, (usize, LineError)> {
         let lines: Vec<String> = lines.iter().map(|l| l.to_string()).collect();
-        let mut names = LocalNames { tasks: vec!["main".into()], ..LocalNames::default() };
+        let mut names = LocalNames::of_tasks(vec!["main".into()]);
         let given = Given { cut: one_per_line, inputs: &[], steps: &[], cells: &[] };
         let (code, _, mistakes) = parse_task(&lines, given, &mut names, &mut |s, _| {
             let token = s.take("a word")?;

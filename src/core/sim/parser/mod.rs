@@ -5,6 +5,7 @@
 mod blocks;
 mod computations;
 mod conditions;
+mod labels;
 mod lines;
 mod state;
 mod statements;
@@ -12,8 +13,9 @@ mod steps;
 
 pub use blocks::MOST_NESTED;
 pub(crate) use blocks::{UNNAMED_TASK, spawned_name};
+pub use labels::NO_EXCEPTIONS;
 pub(crate) use lines::parse_task;
 pub use lines::{MOST_INSTRUCTIONS, MOST_LINES, narrow_form};
 pub(crate) use state::{Given, GivenStep, Mistake};
 pub use statements::{Cut, LONGEST_LINE, Language, Statement, statements};
-pub(crate) use statements::{is_quote, is_short_sql, one_per_line, script_in};
+pub(crate) use statements::{is_quote, one_per_line, script_in};

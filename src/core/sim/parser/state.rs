@@ -46,6 +46,8 @@ pub(super) type Target = usize;
 #[derive(Default)]
 pub(super) struct Scope {
     pub labels: Vec<(String, Pc)>,
+    /// The labels that look like a keyword, each with its line and the mistake if no `goto` names it.
+    pub doubtful: Vec<(String, usize, LineError)>,
     /// Each `goto`, with its line and the offset of its label.
     pub gotos: Vec<(String, Target, usize, usize)>,
     pub end: Target,
@@ -107,11 +109,12 @@ impl<Op> Parser<'_, Op> {
         let clock = self.clock.map(|place| Instr::Let(place, Expr::WallClock));
         for instr in [clock, self.dice.map(Instr::Random)] {
             if let Some(instr) = instr.filter(|_| has_values) {
-                self.code.push(Line { text: text.clone(), instr, source });
+                self.code.push(Line { text: text.clone(), instr, source, operands: Vec::new() });
                 self.emitted += 1;
             }
         }
-        self.code.push(Line { text, instr, source });
+        let operands = std::mem::take(&mut self.names.operands);
+        self.code.push(Line { text, instr, source, operands });
         self.emitted += 1;
     }
 
@@ -145,8 +148,13 @@ impl<Op> Parser<'_, Op> {
     }
 
     pub fn close_scope(&mut self, outer: Scope) {
-        let Scope { labels, gotos, end } = std::mem::replace(&mut self.scope, outer);
+        let Scope { labels, doubtful, gotos, end } = std::mem::replace(&mut self.scope, outer);
         self.place(end);
+        for (name, line, error) in doubtful {
+            if gotos.iter().all(|goto| goto.0 != name) {
+                self.report(line, error);
+            }
+        }
         for (name, target, line, at) in gotos {
             if let Some((_, pc)) = labels.iter().find(|label| label.0 == name) {
                 self.targets[target] = *pc;

@@ -31,24 +31,6 @@ const JOINTS: [&str; 16] = [
     ">",
 ];
 
-const KEYWORDS: [&str; 15] = [
-    "select",
-    "insert",
-    "update",
-    "delete",
-    "into",
-    "from",
-    "set",
-    "where",
-    "and",
-    "or",
-    "not",
-    "for",
-    "on",
-    "as",
-    "returning",
-];
-
 /// Whose language a statement is in.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
@@ -201,55 +183,8 @@ fn script_statement<'t>(lines: &[&str], first: usize) -> Statement<'t> {
     Statement { lines, code: code.into(), language: Language::Lua }
 }
 
-/// Whether nothing in a statement shows that it is meant as standard SQL.
-pub(crate) fn is_short_sql(code: &str) -> bool {
-    let mut s = Scanner::new(code);
-    let (mut before, mut is_condition) = ("", false);
-    while let Ok(token) = s.take("") {
-        let word = token.text;
-        let is_standard = match (before, word) {
-            (_, ":" | ";" | "'") | ("<", ">") | ("select", "*" | "1") | ("order", "by") => true,
-            ("values" | "conflict" | "now", "(") => true,
-            (_, "=") => is_condition,
-            ("limit", _) => word.parse::<u64>().is_ok(),
-            _ => is_one_of(word, &KEYWORDS) && !KEYWORDS.contains(&word),
-        };
-        if is_standard {
-            return false;
-        }
-        (before, is_condition) = (word, is_condition || word == "where");
-    }
-    !code.contains('\n')
-}
-
-/// Whether the `--` at this byte subtracts a negative value, as it does in released programs:
-/// `x --1` anywhere, and `v--n` in the short spelling. `earlier` are the lines above.
-fn is_double_minus(code: &str, at: usize, earlier: &[&str]) -> bool {
-    let (before, after) = (&code[..at], &code[at + 2..]);
-    if !after.starts_with(char::is_alphabetic) {
-        return after.starts_with(|c: char| c.is_ascii_digit() || c == '(');
-    }
-    let (name, rest) = first_word(after);
-    let has_name = |line: &&str| {
-        line.split(|c: char| !c.is_alphanumeric() && c != '_').any(|word| word == name)
-    };
-    // A comment can also lack its spaces, so what follows must read as the rest of the statement.
-    let reads_on = || match first_word(rest).0 {
-        "where" | "returning" => true,
-        _ if before.ends_with(char::is_whitespace) => false,
-        "and" | "or" | "for" | "on" => true,
-        _ if rest.is_empty() => has_name(&before) || earlier.iter().any(has_name),
-        _ => rest.starts_with([',', ')', '+', '-', '*', '=', '<', '>']) || rest.starts_with("!="),
-    };
-    code.len() <= 4 * LONGEST_LINE
-        && ON_ROWS.contains(&first_word(code).0)
-        && before.split_whitespace().any(|word| word == "set" || word == "where")
-        && reads_on()
-        && is_short_sql(code)
-}
-
 /// A line of SQL with spaces for its comments.
-fn without_sql_comments(line: &str, earlier: &[&str]) -> String {
+fn without_sql_comments(line: &str) -> String {
     let mut code =
         String::from(if line.trim_start().starts_with('#') { "" } else { before_comment(line) });
     while let Some(from) = code.find("/*")
@@ -258,9 +193,7 @@ fn without_sql_comments(line: &str, earlier: &[&str]) -> String {
         let comment = from..from + length + 4;
         code.replace_range(comment.clone(), &" ".repeat(code[comment].chars().count()));
     }
-    let is_comment = |at: &usize| !is_double_minus(&code, *at, earlier);
-    let end = code.match_indices("--").map(|found| found.0).find(is_comment);
-    code.truncate(end.unwrap_or(code.len()));
+    code.truncate(code.find("--").unwrap_or(code.len()));
     code
 }
 
@@ -277,7 +210,8 @@ fn ends_with_joint(code: &str) -> bool {
     while let Ok(token) = s.take("") {
         let word = token.text;
         // A local, a column or a table can have a keyword's name, as in `where id == from`.
-        let is_name = wants_name && word.starts_with(char::is_lowercase) && word != "not";
+        let is_name =
+            wants_name && word.starts_with(char::is_lowercase) && !is_one_of(word, &["not"]);
         is_joint = is_one_of(word, &JOINTS) && !is_name && !is_one_of(before, &["default"]);
         wants_name = word.ends_with(['=', '<', '>', '+', '-', '*', ':', ','])
             || !is_name && (is_joint || is_one_of(word, &["as", "not"]));
@@ -304,9 +238,9 @@ fn begins_clause(line: &str) -> bool {
 }
 
 fn sql_statements(lines: &[&str], first: usize, all: &mut Vec<Statement<'_>>) {
-    let mut code = without_sql_comments(lines[first], &lines[..first]);
+    let mut code = without_sql_comments(lines[first]);
     let mut breaks = 0;
-    for line in lines[first + 1..].iter().map(|line| without_sql_comments(line, &[])) {
+    for line in lines[first + 1..].iter().map(|line| without_sql_comments(line)) {
         breaks += 1;
         if line.trim().is_empty() {
             continue;

@@ -1,7 +1,7 @@
 //! What a client makes of the reply to a read, a write or a claim.
 
 use super::context::ClientCx;
-use crate::judge::{BeliefEnd, Operation, Rejection, Testimony};
+use crate::judge::{BeliefEnd, CellId, Operation, Rejection, Testimony};
 use crate::sim::{Micros, Outcome};
 use crate::systems::resource::{Reply, Request};
 
@@ -42,9 +42,10 @@ impl ClientCx<'_, '_> {
     pub fn cell_answered(&mut self, CellCall { task, op, kind, .. }: CellCall, reply: Reply) {
         let rejected = matches!(reply, Reply::Rejected(_));
         let outcome = if rejected { Outcome::Rejected } else { Outcome::Ok };
+        let unread = self.unread(op, kind);
         self.note(match reply {
             Reply::Value(.., served) => Testimony::Learn(served),
-            _ => Testimony::Told(op.section, outcome),
+            _ => Testimony::Told(op.section, outcome, unread),
         });
         match (reply, kind) {
             (Reply::Value(value, version, _), CallKind::Read { place }) => {
@@ -55,7 +56,8 @@ impl ClientCx<'_, '_> {
                 self.state.work.know(op.section, op.cell, version, false);
             }
             (Reply::Rejected(why), CallKind::Write { number }) => {
-                let outdated = matches!(why, Rejection::Version | Rejection::Unmet(_));
+                let outdated =
+                    matches!(why, Rejection::Version | Rejection::Unread | Rejection::Unmet(_));
                 self.state.work.refused(self.sim, op.section, number, outdated);
             }
             _ => {}
@@ -72,7 +74,14 @@ impl ClientCx<'_, '_> {
         if let CallKind::Write { number } = kind {
             self.state.work.unanswered(op.section, number);
         }
-        self.note(Testimony::Told(op.section, outcome));
+        let unread = self.unread(op, kind);
+        self.note(Testimony::Told(op.section, outcome, unread));
         self.finish(task, outcome);
+    }
+
+    /// What the program takes for the cell's value if a read fails.
+    fn unread(&self, op: Operation, kind: CallKind) -> Option<(CellId, i64)> {
+        let CallKind::Read { place } = kind else { return None };
+        Some((op.cell, self.locals()[place]))
     }
 }

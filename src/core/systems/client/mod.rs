@@ -9,6 +9,7 @@ mod context;
 mod data_flow;
 mod declarations;
 mod facts;
+mod guards;
 mod library;
 mod operations;
 mod paths;
@@ -24,13 +25,15 @@ pub use data_flow::link_origins;
 pub(crate) use declarations::{
     HandMadeLocks, declared_locks, lock_tables, own_instructions, unserved_locks,
 };
+pub use guards::link_guards;
 pub use library::{LockCall, LockClient};
 pub(crate) use operations::is_keyword;
 pub use operations::{JobSubject, LockStep, Op, parse_word};
 pub(super) use operations::{mode, optional_lock, within};
 pub use paths::link_writes;
 pub(crate) use paths::{
-    Ways, is_avoidable, is_repeated_work, reachable, reachable_before, round_openers, target,
+    Ways, cells_read_twice, is_avoidable, is_repeated_work, reachable, reachable_before,
+    round_openers, target,
 };
 pub use process::Client;
 pub use requests::{Requests, asks};

@@ -57,6 +57,8 @@ pub enum Op {
         within: Option<Micros>,
         /// Another write to a cell follows before the section ends.
         more: bool,
+        /// If the write gets no answer, the program reads the cell again to retry it.
+        retry_reads: bool,
         /// The tables and queues that the section writes afterwards.
         then: Targets,
         /// The cells that the client read to compute this write.
@@ -206,22 +208,7 @@ pub fn parse_word(
             let fence = fence(s, names, vocabulary, cell)?;
             Ok(Op::Read { cell, lock, fence, place: names.local(local), within: within(s)? })
         }
-        "write" | "insert" => {
-            let name = s.peek_text();
-            let cell = vocabulary.cell(s)?;
-            s.demand_set(name)?;
-            let value = Expr::parse_value(s, &names.locals)?;
-            let lock = under(s, vocabulary, cell)?;
-            let fence = fence(s, names, vocabulary, cell)?;
-            let condition = match word {
-                "insert" => Some(Condition::Fresh),
-                _ if s.accept("where") => Some(condition(s, names, vocabulary, cell)?),
-                _ => None,
-            };
-            let (condition, from) = (condition.map(Rc::new), Cells::default());
-            let (more, then, within) = (false, Targets::NONE, within(s)?);
-            Ok(Op::Write { cell, lock, value, fence, condition, within, more, then, from })
-        }
+        "write" | "insert" => parse_write(s, names, vocabulary, word),
         "claim" => {
             let lock = optional_lock(s, vocabulary)?;
             Ok(Op::Claim { lock, within: within(s)? })
@@ -232,9 +219,32 @@ pub fn parse_word(
     }
 }
 
+fn parse_write(
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    vocabulary: &mut Vocabulary,
+    word: &str,
+) -> Result<Op, LineError> {
+    let name = s.peek_text();
+    let cell = vocabulary.cell(s)?;
+    s.demand_set(name)?;
+    let value = names.operand(s)?;
+    let lock = under(s, vocabulary, cell)?;
+    let fence = fence(s, names, vocabulary, cell)?;
+    let condition = match word {
+        "insert" => Some(Condition::Fresh),
+        _ if s.accept("where") => Some(condition(s, names, vocabulary, cell)?),
+        _ => None,
+    };
+    let (condition, from) = (condition.map(Rc::new), Cells::default());
+    let (more, then, within) = (false, Targets::NONE, within(s)?);
+    let retry_reads = false;
+    Ok(Op::Write { cell, lock, value, fence, condition, within, more, retry_reads, then, from })
+}
+
 fn parse_job(
     s: &mut Scanner<'_>,
-    names: &LocalNames,
+    names: &mut LocalNames,
     jobs: &mut Vec<String>,
 ) -> Result<Op, LineError> {
     let name = s.take("the job's name")?.text.to_string();
@@ -247,7 +257,7 @@ fn parse_job(
         let zero = s.expected("a period longer than 0");
         JobSubject::Period(Some(s.duration()?).filter(|span| span.0 > 0).ok_or(zero)?)
     } else {
-        JobSubject::Value(Expr::parse_value(s, &names.locals)?)
+        JobSubject::Value(names.operand(s)?)
     };
     let index = jobs.iter().position(|job| *job == name).unwrap_or(jobs.len());
     if index == jobs.len() {
@@ -319,7 +329,7 @@ fn under(
 /// Parses an optional `fence TOKEN`.
 fn fence(
     s: &mut Scanner<'_>,
-    names: &LocalNames,
+    names: &mut LocalNames,
     vocabulary: &mut Vocabulary,
     cell: CellId,
 ) -> Result<Option<Expr>, LineError> {
@@ -333,7 +343,7 @@ fn fence(
     vocabulary.fences = true;
     let advice =
         s.expected("a name that an earlier line has set; take the lock with `acquire as token`");
-    Expr::parse_value(s, &names.locals).map(Some).map_err(|_| advice)
+    names.operand(s).map(Some).map_err(|_| advice)
 }
 
 /// Parses an optional `shared`. Fails if the system has no shared locks.

@@ -1,8 +1,8 @@
 //! Follows a program's control flow, to tell the judge what a task means to do next.
 
-use super::operations::Op;
-use crate::judge::{Access, Targets};
-use crate::sim::{Instr, Line, Outcome, Task};
+use super::operations::{Declaration, Op};
+use crate::judge::{Access, Ask, CellId, LockId, Targets};
+use crate::sim::{Instr, Line, Outcome, Set, Task};
 use crate::systems::OwnOp;
 
 /// Which ways a walk takes at a branch.
@@ -136,6 +136,103 @@ fn ends_section(instr: &Instr<Op>) -> bool {
     }
 }
 
+/// The lock that an instruction takes (`true`) or gives back.
+fn lock_change(instr: &Instr<Op>) -> Option<(LockId, bool)> {
+    match instr {
+        Instr::Call(Op::Acquire { lock, .. } | Op::Step { lock, .. }) => Some((*lock, true)),
+        Instr::Call(Op::Release { lock }) => Some((*lock, false)),
+        Instr::Call(Op::Own(_, own)) => match own.get() {
+            Some(&Declaration::Locked(lock, ..)) => Some((lock, true)),
+            Some(&Declaration::Unlocked(lock)) => Some((lock, false)),
+            None => {
+                Some((own.role.key?.0, own.role.ask? == Ask::Acquire)).filter(|_| own.ends_section)
+            }
+        },
+        _ => None,
+    }
+}
+
+/// For each line, whether it ends the task's section. Taking or releasing a lock does not, while the
+/// task is sure to hold another one.
+fn section_ends(lines: &[Line<Op>]) -> Vec<bool> {
+    let change = |pc: usize| lock_change(&lines.get(pc)?.instr);
+    let mut ends = Vec::from_iter(lines.iter().map(|line| ends_section(&line.instr)));
+    let locks = Set::from_iter((0..lines.len()).filter_map(change).map(|change| change.0));
+    for &outer in locks.iter().filter(|_| locks.len() > 1) {
+        let releases = (0..lines.len()).filter(|pc| change(*pc) == Some((outer, false)));
+        let until_taken =
+            |start| walk(lines, start, Ways::Successful, &|pc| change(pc) == Some((outer, true)));
+        let free = Vec::from_iter(releases.chain([0]).flat_map(until_taken));
+        for (pc, ends) in ends.iter_mut().enumerate() {
+            *ends &= change(pc).is_none_or(|change| change.0 == outer) || free.contains(&pc);
+        }
+    }
+    ends
+}
+
+/// The locals into which a line reads.
+fn read_targets(line: &Line<Op>) -> &[usize] {
+    match &line.instr {
+        Instr::Call(Op::Read { place, .. }) => std::slice::from_ref(place),
+        Instr::Call(Op::Own(_, own)) if own.role.writes == Targets::NONE => &own.sets,
+        _ => &[],
+    }
+}
+
+/// The next line that reads into the same locals as this one.
+fn next_read(lines: &[Line<Op>], pc: usize) -> Option<usize> {
+    let own = read_targets(&lines[pc]).first();
+    (pc + 1..lines.len()).find(|at| read_targets(&lines[*at]).first() == own)
+}
+
+/// Whether the result of the first line's read can outlast the others, in a copy or in a write.
+/// Otherwise a read into the same locals after them makes the task forget it.
+fn is_kept(lines: &[Line<Op>]) -> bool {
+    lines.iter().any(|line| {
+        let is_result = |place| read_targets(&lines[0]).contains(&place);
+        matches!(&line.instr, Instr::Let(_, value) if value.has_place(&is_result))
+            || target(&line.instr) != Targets::NONE
+    })
+}
+
+/// Whether a statement's result still matters after the task has read into the same locals again.
+fn is_kept_statement(lines: &[Line<Op>], pc: usize) -> bool {
+    let loops_back = |line: &Line<Op>| matches!(line.instr, Instr::Goto(to) | Instr::Again(to) | Instr::If(_, to) | Instr::OnOutcome(.., to) if to <= pc);
+    let end_of_loop = || (pc..lines.len()).find(|at| loops_back(&lines[*at]));
+    !read_targets(&lines[pc]).is_empty()
+        && is_kept(&lines[pc..next_read(lines, pc).or_else(end_of_loop).unwrap_or(pc)])
+}
+
+/// The cells of which a task keeps one read's value while it makes another.
+pub(crate) fn cells_read_twice(lines: &[Line<Op>]) -> Vec<CellId> {
+    let read = |pc: usize| match lines[pc].instr {
+        Instr::Call(Op::Read { cell, place, .. }) => Some((pc, cell, place)),
+        _ => None,
+    };
+    let reads = Vec::from_iter((0..lines.len()).filter_map(read));
+    let outlasts = |&&(pc, cell, place): &&(usize, CellId, usize)| {
+        let mut later = reads.iter().filter(|other| other.0 > pc && other.1 == cell);
+        later.any(|other| {
+            other.2 != place || is_kept(&lines[pc..next_read(lines, pc).unwrap_or(pc)])
+        })
+    };
+    reads.iter().filter(outlasts).map(|read| read.1).collect()
+}
+
+/// Whether a write to a cell that gets no answer leads back to a read of that cell, on a way that
+/// does not first join that of a success.
+fn retry_reads(lines: &[Line<Op>], pc: usize) -> bool {
+    let Instr::Call(Op::Write { cell, .. }) = lines[pc].instr else { return false };
+    let is_call = |at: usize| lines.get(at).is_none_or(|line| matches!(line.instr, Instr::Call(_)));
+    let is_read = |at: usize| matches!(lines.get(at).map(|line| &line.instr), Some(Instr::Call(Op::Read { cell: own, .. })) if *own == cell);
+    walk(lines, pc + 1, Ways::All, &is_call).into_iter().any(|at| {
+        let Instr::OnOutcome(tested, negated, to) = lines[at].instr else { return false };
+        let after = |outcome| if (tested == outcome) != negated { to } else { at + 1 };
+        let is_over = |next| next == pc || next == after(Outcome::Ok);
+        walk(lines, after(Outcome::Timeout), Ways::All, &is_over).into_iter().any(is_read)
+    })
+}
+
 pub(crate) fn target(instr: &Instr<Op>) -> Targets {
     match instr {
         Instr::Call(Op::Write { .. }) => Targets::CELLS,
@@ -149,24 +246,35 @@ pub(crate) fn target(instr: &Instr<Op>) -> Targets {
 /// The judge needs this to see that a crash between two writes tore the section. The mark also
 /// tells whether a job takes effect through a write.
 pub fn link_writes(lines: &mut [Line<Op>]) {
+    let ends = section_ends(lines);
     for pc in 0..lines.len() {
+        if matches!(&lines[pc].instr, Instr::Call(Op::Own(_, own)) if own.role.table.is_some()) {
+            let is_kept = is_kept_statement(lines, pc);
+            if let Instr::Call(Op::Own(_, own)) = &mut lines[pc].instr {
+                own.role.is_kept = is_kept;
+            }
+        }
         let is_job = matches!(lines[pc].instr, Instr::Call(Op::Job { .. }));
         if !is_job && target(&lines[pc].instr) == Targets::NONE {
             continue;
         }
+        // A job that is named just before a transaction belongs to it.
+        let start = if is_job { after_begin(lines, pc + 1) } else { pc + 1 };
         let (mut next, mut later, mut is_over) = (Targets::NONE, Targets::NONE, false);
-        for line in reachable(lines, pc + 1, Ways::Usual).into_iter().filter_map(|pc| lines.get(pc))
-        {
-            is_over |= ends_section(&line.instr);
+        for at in reachable(lines, start, Ways::Usual).into_iter().filter(|at| *at < lines.len()) {
+            let line = &lines[at];
+            is_over |= ends[at];
             is_over |= is_job && matches!(line.instr, Instr::Call(Op::Job { .. }));
             later = later.with(target(&line.instr));
             next = if is_over { next } else { later };
         }
         let (cell, beyond_cells) =
-            (another_write(lines, pc + 1, is_job), next.without(Targets::CELLS));
-        let is_checked = is_checked(lines, pc);
+            (another_write(lines, &ends, start, is_job), next.without(Targets::CELLS));
+        let (is_checked, reads_again) = (is_checked(lines, pc), retry_reads(lines, pc));
         match &mut lines[pc].instr {
-            Instr::Call(Op::Write { more, then, .. }) => (*more, *then) = (cell, beyond_cells),
+            Instr::Call(Op::Write { more, then, retry_reads, .. }) => {
+                (*more, *then, *retry_reads) = (cell, beyond_cells, reads_again);
+            }
             Instr::Call(Op::Job { writes, .. }) => *writes = cell || beyond_cells != Targets::NONE,
             Instr::Call(Op::Own(_, OwnOp { role, .. })) => {
                 (role.then, role.later, role.is_checked) = (next, later, is_checked);
@@ -174,6 +282,13 @@ pub fn link_writes(lines: &mut [Line<Op>]) {
             _ => {}
         }
     }
+}
+
+/// The line after a `BEGIN`, if that is the next call from `pc` on. Otherwise `pc` itself.
+fn after_begin(lines: &[Line<Op>], pc: usize) -> usize {
+    let acts = |at: &usize| matches!(lines[*at].instr, Instr::Call(_) | Instr::Work(_));
+    let begins = |at: &usize| matches!(&lines[*at].instr, Instr::Call(op) if op.verb() == "begin");
+    (pc..lines.len()).find(acts).filter(begins).map_or(pc, |at| at + 1)
 }
 
 /// Whether the program branches on a statement's success. A failed insert also fails the rest of its
@@ -197,12 +312,12 @@ fn is_checked(lines: &[Line<Op>], pc: usize) -> bool {
 
 /// Whether a write to a cell follows in the section, if the task takes no conditional branch and
 /// each loop ends. With `of_job`, the search stops at the next job, which owns the later writes.
-fn another_write(lines: &[Line<Op>], mut pc: usize, of_job: bool) -> bool {
+fn another_write(lines: &[Line<Op>], ends: &[bool], mut pc: usize, of_job: bool) -> bool {
     while let Some(line) = lines.get(pc) {
         pc = match &line.instr {
             Instr::Call(Op::Write { .. }) => return true,
             Instr::Call(Op::Job { .. }) if of_job => return false,
-            instr if ends_section(instr) => return false,
+            _ if ends[pc] => return false,
             Instr::Goto(to) if *to > pc => *to,
             _ => pc + 1,
         };

@@ -10,8 +10,7 @@ use super::library::{LockCall, LockClient};
 use super::operations::{Declaration, JobSubject, Op};
 use super::sections::OperationKind;
 use crate::judge::{
-    Ask, BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Token,
-    Write,
+    Ask, BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Testimony, Token, Write,
 };
 use crate::sim::insides::Insides;
 use crate::sim::{
@@ -198,7 +197,7 @@ impl Client {
         task: usize,
         cell: (CellId, LockId, Option<&Expr>),
         within: Option<Micros>,
-        (value, more, then, from): (&Expr, bool, Targets, Cells),
+        (value, write): (&Expr, Write),
         condition: &Option<Rc<Condition>>,
     ) -> Flow {
         // Each write can make the judge search all earlier ones for a cycle.
@@ -214,7 +213,7 @@ impl Client {
             _ => condition.clone(),
         });
         let tests = condition.as_ref().map_or(Cells::default(), |c| c.tests(cell.0));
-        let write = Write { number: 0, value, more, then, from, tests };
+        let write = Write { value, tests, ..write };
         self.at_resource(cx, task, cell, within, ResourceOp::Write(write, condition))
     }
 
@@ -230,7 +229,7 @@ impl Client {
         if matches!(reply, Reply::Claimed)
             && let Some(next) = self.next_home(op.lock, Some(op.cell))
         {
-            cx.note(Testimony::Told(op.section, Outcome::Ok));
+            cx.note(Testimony::Told(op.section, Outcome::Ok, None));
             self.at_resource(cx, task, (next, op.lock, None), within, ResourceOp::Claim);
         } else {
             ClientCx::new(cx, &mut self.state).cell_answered(call, reply);
@@ -311,9 +310,22 @@ impl Actor<Locks> for Client {
                 *within,
                 ResourceOp::Read { place: *place },
             ),
-            Op::Write { cell, lock, value, fence, condition, within, more, then, from } => {
-                let write = (value, *more, *then, *from);
-                self.write(cx, task, (*cell, *lock, fence.as_ref()), *within, write, condition)
+            &Op::Write {
+                cell,
+                lock,
+                ref value,
+                ref fence,
+                ref condition,
+                within,
+                more,
+                retry_reads,
+                then,
+                from,
+            } => {
+                let tests = Cells::default();
+                let write =
+                    (value, Write { number: 0, value: 0, more, retry_reads, then, from, tests });
+                self.write(cx, task, (cell, lock, fence.as_ref()), within, write, condition)
             }
             Op::Claim { lock, within } => match self.next_home(*lock, None) {
                 Some(cell) => {
@@ -330,8 +342,8 @@ impl Actor<Locks> for Client {
                 Flow::Done(Outcome::Ok)
             }
             Op::Job { name, subject, writes } => {
-                let section = state.work.section_of_line(cx, task, OperationKind::Other);
                 let subject = subject_now(cx, subject);
+                let section = state.work.section_of_job(cx, task, (*name, subject));
                 cx.note(Testimony::Job { section, job: *name, subject, writes: *writes });
                 Flow::Done(Outcome::Ok)
             }

@@ -1,6 +1,6 @@
 //! Section tracking for each task of a client: held locks, current section and known cell versions.
 
-use crate::judge::{CellId, LockId, Section, SectionEnd, Testimony};
+use crate::judge::{CellId, LockId, Section, SectionEnd, Subject, Testimony};
 use crate::sim::Cx;
 use crate::systems::Locks;
 
@@ -30,6 +30,8 @@ struct OpenSection {
     /// The lines with which the section has named a job, or used a table or a queue.
     sites: Vec<(usize, usize)>,
     has_selected: bool,
+    /// The job that the section has named last.
+    job: Option<(u16, Subject)>,
     /// The section is a transaction, so neither a grant nor a repeated read starts a new one.
     transaction: bool,
 }
@@ -101,6 +103,7 @@ impl Work {
             read,
             sites,
             has_selected: false,
+            job: None,
             transaction: false,
         });
         cx.note(Testimony::Begin(name));
@@ -237,6 +240,23 @@ impl Work {
             open.sites.push(site);
             open.has_selected |= kind == OperationKind::Select;
         }
+        name
+    }
+
+    /// A task names a job. The writes of another job are no retries of the unanswered ones.
+    pub(super) fn section_of_job(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        task: usize,
+        job: (u16, Subject),
+    ) -> Section {
+        if let Some(open) = &mut self.of(cx, task).section
+            && open.job.is_some_and(|earlier| earlier != job)
+        {
+            open.written.iter_mut().for_each(|write| write.unanswered = false);
+        }
+        let name = self.section_of_line(cx, task, OperationKind::Other);
+        self.named(name).into_iter().for_each(|open| open.job = Some(job));
         name
     }
 

@@ -9,7 +9,8 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Term,
         default: "45s",
         fixed: true,
-        about: "How long the broker waits for a heartbeat before it removes a consumer.",
+        about: "How long the broker waits for a heartbeat before it removes a consumer. \
+                A real broker refuses less than its `group.min.session.timeout.ms`, which is 6 s by default.",
     },
     Setting {
         key: "consumer.heartbeat",

@@ -8,7 +8,7 @@ use super::server::Broker;
 use super::settings::SETTINGS;
 use super::words::WORDS;
 use crate::judge::{EventSpec, Hearing};
-use crate::sim::ProcId;
+use crate::sim::{Micros, ProcId};
 use crate::systems::mechanism::TokenOrder;
 use crate::systems::{
     AdminCommand, Deployment, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings,
@@ -38,6 +38,11 @@ const CONSUMERS: Example = Example {
 impl System for Kafka {
     fn name(&self) -> &'static str {
         "kafka"
+    }
+
+    fn note_on_setting(&self, key: &str, value: &str) -> Option<&'static str> {
+        (key == "session.timeout" && Micros::parse(value)? < Micros::from_secs(6))
+.then_some("A real broker refuses less than 6 s, unless you lower its `group.min.session.timeout.ms`.")
     }
 
     fn about(&self) -> &'static str {

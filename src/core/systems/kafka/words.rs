@@ -53,7 +53,7 @@ fn produce(
     names: &mut LocalNames,
     vocabulary: &mut Vocabulary,
 ) -> Result<OwnOp, LineError> {
-    let value = Expr::parse_value(s, &names.locals)?;
+    let value = names.operand(s)?;
     let partition = if s.accept("to") { vocabulary.lock(s)? } else { LockId(0) };
     let role = WorkRole { writes: Targets::QUEUE, ..WorkRole::default() };
     Ok(OwnOp { role, ..OwnOp::new(Instruction::Produce(partition, value)) })

@@ -300,6 +300,13 @@ impl PostgresClient {
                 }
                 cx.finish(call.task, Outcome::Ok);
             }
+            (Reply::NoRow, Command::Rows(rows), _) => {
+                // A driver gives `None`. A local that the statement sends is the program's own value.
+                let sent = rows.statement.locals();
+                let results = rows.statement.outputs.iter().filter(|own| !sent.contains(&own.1));
+                results.for_each(|(_, local)| cx.set_local(*local, 0));
+                self.end(cx, call, Outcome::Refused);
+            }
             (Reply::False | Reply::NoRow, ..) => self.end(cx, call, Outcome::Refused),
             (Reply::Error(_) | Reply::RolledBack, ..) => self.end(cx, call, Outcome::Rejected),
             _ => self.end(cx, call, Outcome::Ok),
@@ -394,7 +401,15 @@ fn row_call(
     if let Some(place) = role.rowcount {
         cx.set_local(place, 0);
     }
-    RowCall { statement: statement.clone(), locals, rowcount: role.rowcount, section, attempt }
+    RowCall {
+        statement: statement.clone(),
+        locals,
+        rowcount: role.rowcount,
+        section,
+        attempt,
+        is_kept: role.is_kept,
+        guards: role.guards.clone(),
+    }
 }
 
 impl LockClient for PostgresClient {

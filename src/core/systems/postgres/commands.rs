@@ -184,6 +184,9 @@ impl Server {
             }
             (SqlState::LOCK_NOT_AVAILABLE, _) => (events::LOCK_TIMEOUT.event(), fails),
             (SqlState::SERIALIZATION_FAILURE, _) => (events::SERIALIZATION_FAILURE.event(), fails),
+            (SqlState::OUT_OF_RANGE, _) => {
+                (events::OUT_OF_RANGE.event(), Report::Overflows(client))
+            }
             (SqlState::ACTIVE_TRANSACTION, _) => (events::LATE_LEVEL.event(), fails),
             // A program's statements can raise only one other error.
             _ => {

@@ -93,6 +93,15 @@ pub(super) const LATE_LEVEL: EventSpec = EventSpec {
     mark: None,
 };
 
+pub(super) const OUT_OF_RANGE: EventSpec = EventSpec {
+    kind: "out-of-range",
+    meaning: EventMeaning::Other,
+    about: "A statement computes a number that does not fit in 64 bits.",
+    weight: Decision,
+    says: "{node} fails {client}'s statement with the error “bigint out of range”.",
+    mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Danger, "out of range"),
+};
+
 pub(super) const UNCOMMITTED: EventSpec = EventSpec {
     kind: "uncommitted",
     meaning: EventMeaning::Uncommitted,
@@ -415,4 +424,5 @@ pub(super) const EVENTS: &[EventSpec] = &[
     UNREPLICATED,
     STEP_DOWN,
     LATE_LEVEL,
+    OUT_OF_RANGE,
 ];

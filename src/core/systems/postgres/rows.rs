@@ -4,10 +4,10 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 use super::engine::{
-    Expr, Function, OnConflict, Order, Query, Row, RowAction, Scan, SequenceId, TableId, Value,
-    WaitPolicy,
+    Expr, Function, Interrupt, OnConflict, Order, Query, Row, RowAction, Scan, SequenceId,
+    SqlState, TableId, Value, WaitPolicy,
 };
-use crate::judge::{Attempt, Mode, RowQuery, RowWrite, Section};
+use crate::judge::{Attempt, Guards, Mode, RowQuery, RowWrite, Section};
 use crate::sim::{self, Binary, EventId, MsgId};
 
 /// The work of copying a row, in instructions.
@@ -51,9 +51,11 @@ pub(super) struct RowCall {
     pub locals: Vec<i64>,
     /// The local that gets the number of rows.
     pub rowcount: Option<usize>,
-    /// Only the judge uses these two.
+    /// Only the judge uses these four.
     pub section: Section,
     pub attempt: Option<Attempt>,
+    pub is_kept: bool,
+    pub guards: Option<Rc<[sim::Expr]>>,
 }
 
 pub(super) enum RowVerb {
@@ -88,10 +90,30 @@ fn inputs(expr: &sim::Expr, width: usize) -> (u64, bool) {
     (columns, has_local)
 }
 
+/// Whether an expression only adds something to a column, or subtracts something from it.
+fn is_summand(expr: &sim::Expr, column: usize) -> bool {
+    let lacks_it = |other| inputs(other, column + 1).0 >> column.min(63) == 0;
+    match expr {
+        sim::Expr::Binary(Binary::Add, a, b) if lacks_it(a) => is_summand(b, column),
+        sim::Expr::Binary(Binary::Add | Binary::Sub, a, b) => lacks_it(b) && is_summand(a, column),
+        _ => *expr == sim::Expr::Var(column),
+    }
+}
+
 impl RowCall {
     /// What the statement reads, for the judge.
     pub fn query(&self, now_ms: i64, snapshot: Option<EventId>) -> RowQuery {
-        let RowStatement { table, width, filter, outputs, .. } = &*self.statement;
+        let RowStatement { table, width, filter, outputs, order, limit, verb, .. } =
+            &*self.statement;
+        let counts = self.rowcount.is_some() && *limit != Some(1);
+        let skips = matches!(verb, RowVerb::Select(Some(WaitPolicy::SkipLocked)));
+        let into = outputs.iter().fold(1 << 63, |all, output| all | 1 << output.1.min(63));
+        let over_columns = |guard: &sim::Expr| {
+            guard.replaced(&|place| match outputs.iter().find(|output| output.1 == place) {
+                Some(output) => sim::Expr::Var(output.0),
+                None => sim::Expr::Const(self.locals[place]),
+            })
+        };
         RowQuery {
             section: self.section,
             snapshot,
@@ -99,6 +121,9 @@ impl RowCall {
             filter: self.statement.bound_filter(now_ms, &self.locals),
             tested: filter.as_ref().map_or(0, |filter| inputs(filter, *width).0),
             returned: outputs.iter().fold(0, |all, output| all | 1 << output.0.min(63)),
+            into: if self.is_kept { 0 } else { into },
+            spans: !skips && (counts || !matches!(order[0], Order::Ascending(0))),
+            guards: Guards(self.guards.as_ref().map(|all| all.iter().map(over_columns).collect())),
         }
     }
 
@@ -140,6 +165,7 @@ impl RowCall {
     pub fn write(&self, now_ms: i64, msg: MsgId, snapshot: Option<EventId>) -> Option<RowWrite> {
         let (attempt, verb) = (self.attempt?, &self.statement.verb);
         let (mut assigned, mut relative, mut computed) = (0, 0, 0);
+        let (mut additive, mut sources) = (0, 0);
         match verb {
             RowVerb::Update(set) | RowVerb::Insert(_, Some(set)) if !set.is_empty() => {
                 for (column, expr) in set {
@@ -148,16 +174,50 @@ impl RowCall {
                     assigned |= bit;
                     relative |= columns & bit;
                     computed |= if has_local { bit } else { 0 };
+                    let adds = columns == bit && is_summand(expr, *column);
+                    additive |= if adds { bit } else { 0 };
+                    sources |= if adds { 0 } else { columns };
                 }
+            }
+            RowVerb::Insert(values, _) => {
+                let computes = values.iter().filter(|value| inputs(&value.1, 0).1);
+                (assigned, computed) =
+                    (u64::MAX, computes.fold(0, |all, value| all | 1 << value.0.min(63)));
             }
             _ => assigned = u64::MAX,
         }
         let (query, inserts) = (self.query(now_ms, snapshot), matches!(verb, RowVerb::Insert(..)));
-        Some(RowWrite { attempt, msg, query, assigned, relative, computed, inserts })
+        Some(RowWrite {
+            attempt,
+            msg,
+            query,
+            assigned,
+            relative,
+            computed,
+            additive,
+            sources,
+            inserts,
+        })
     }
 }
 
 impl RowStatement {
+    /// The locals that the statement sends.
+    pub fn locals(&self) -> Vec<usize> {
+        let (values, set) = match &self.verb {
+            RowVerb::Insert(values, set) => (&values[..], set.as_deref().unwrap_or_default()),
+            RowVerb::Update(set) => (&[][..], &set[..]),
+            _ => Default::default(),
+        };
+        let on_rows =
+            set.iter().map(|set| &set.1).chain(&self.filter).map(|expr| (expr, self.width));
+        let mut locals = Vec::new();
+        for (expr, width) in values.iter().map(|value| (&value.1, 0)).chain(on_rows) {
+            expr.places(&mut |place| locals.extend(place.checked_sub(width + 1)));
+        }
+        locals
+    }
+
     /// The work of scanning a table of this size, in instructions.
     pub fn cost(&self, rows: u64) -> u64 {
         let write = match &self.verb {
@@ -216,7 +276,9 @@ impl RowStatement {
                 let mut variables: Vec<i64> = row.iter().take(width).map(int).collect();
                 variables.push(clock.and_then(|place| row.get(place)).map_or(now_ms, int));
                 variables.extend_from_slice(&locals);
-                Ok(wrap(expr.eval(&variables)))
+                expr.compute_strictly(&variables)
+                    .map(wrap)
+                    .map_err(|_| Interrupt::Error(SqlState::OUT_OF_RANGE))
             })
         };
         let bind_all = |set: &Assignments| -> Vec<(usize, Expr)> {

@@ -199,4 +199,10 @@ const LIST: &[Rule] = &[
         ],
     )
     .under(&["serialization-failure"]),
+    Rule::recorded(
+        "A number that does not fit its type fails the statement with error 22003.",
+        "PostgreSQL 15.18",
+        &[steps("more-postgres-15/expressions", 8, 8)],
+    )
+    .under(&["out-of-range"]),
 ];

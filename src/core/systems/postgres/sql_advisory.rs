@@ -3,6 +3,7 @@
 use super::engine::{AdvisoryKey, Scope};
 use super::settings::advisory_key;
 use super::sql_expressions::Parsed;
+use super::sql_statements::output_local;
 use crate::judge::{LockId, Mode};
 use crate::sim::{LocalNames, Micros, Scanner, local_name};
 use crate::systems::client::within;
@@ -69,7 +70,8 @@ pub(super) fn advisory_call(
     let key = if matches!(action, Action::UnlockAll) { None } else { Some(key(s)?) };
     s.demand(")")?;
     let local = if s.accept_keyword("AS") { local_name(s)? } else { &name };
-    let into = matches!(action, Action::Try(_) | Action::Unlock).then(|| names.local(local));
+    let into =
+        matches!(action, Action::Try(_) | Action::Unlock).then(|| output_local(names, local));
     let within = within(s)?;
     if !["", ";"].contains(&s.peek_text()) {
         return Err(s.expected(

@@ -9,6 +9,9 @@ pub(super) type Parsed<T> = Result<T, LineError>;
 /// Deeper input is refused, so that no text can exhaust the stack.
 const DEEPEST: u32 = 32;
 
+/// The simulated clock starts at 0, but a real one is over fifty years past a time of 0.
+const NEVER_SET_MS: i64 = -50 * 365 * 86_400_000;
+
 const UNITS: [(&[&str], i64); 5] = [
     (&["ms", "millisecond", "milliseconds"], 1),
     (&["s", "sec", "secs", "second", "seconds"], 1_000),
@@ -26,7 +29,9 @@ pub(super) struct Scope<'a> {
     pub locals: &'a [String],
     /// In `DO UPDATE`: the values of the row that was to be inserted, over a scope without columns.
     pub excluded: Option<&'a [(usize, Expr)]>,
-    /// Whether the statement has the short spelling of version 0.3.0.
+    /// The scenario's first rows.
+    pub rows: &'a [Vec<i64>],
+    /// In `DO UPDATE`, a column without its table's name means the stored row.
     pub is_short: bool,
 }
 
@@ -60,14 +65,44 @@ fn binary(operator: Binary, left: Expr, right: Expr) -> Expr {
     Expr::Binary(operator, Box::new(left), Box::new(right))
 }
 
-/// The same expression with its variables at other places.
-fn moved(expr: &Expr, to: &dyn Fn(usize) -> usize) -> Expr {
+/// Refuses a number where PostgreSQL takes only a boolean. A column or a local can be either.
+pub(super) fn as_condition(expr: Expr, width: usize, start: &Scanner<'_>) -> Parsed<Expr> {
+    match is_number(&expr, width) {
+        true => Err(start.expected(
+            "a whole comparison such as `id = 7`, and not a number; assignments have commas between them",
+        )),
+        false => Ok(expr),
+    }
+}
+
+/// The `id` and the clock are the variables 0 and `width`.
+fn is_number(expr: &Expr, width: usize) -> bool {
+    match *expr {
+        Expr::Const(number) => number > 1,
+        Expr::Var(place) => place == 0 || place == width,
+        Expr::Binary(operator, ..) => [Binary::Add, Binary::Sub, Binary::Mul].contains(&operator),
+        _ => false,
+    }
+}
+
+/// Whether two constants that each fit PostgreSQL's `integer` give a result that does not.
+fn overflows_integer(expr: &Expr) -> bool {
+    let fits = |expr: &Expr| expr.first_var().is_none() && i32::try_from(expr.eval(&[])).is_ok();
+    matches!(expr, Expr::Binary(_, a, b) if fits(b) && fits(a) && !fits(expr))
+}
+
+fn has_variable(expr: &Expr, wanted: usize) -> bool {
+    expr.has_place(&|place| place == wanted)
+}
+
+/// The first column in a sum or a difference, other than the `id`.
+fn summed_column(expr: &mut Expr, width: usize) -> Option<&mut Expr> {
     match expr {
-        Expr::Var(place) => Expr::Var(to(*place)),
-        Expr::Not(inner) => Expr::Not(Box::new(moved(inner, to))),
-        Expr::Binary(operator, a, b) => binary(*operator, moved(a, to), moved(b, to)),
-        // SQL has only constants besides these.
-        _ => expr.clone(),
+        Expr::Var(place) if (1..width).contains(place) => Some(expr),
+        Expr::Binary(Binary::Add | Binary::Sub, a, b) => {
+            summed_column(a, width).or_else(|| summed_column(b, width))
+        }
+        _ => None,
     }
 }
 
@@ -84,9 +119,13 @@ impl ExpressionParser<'_, '_> {
         operators: &[(&str, Binary)],
         operand: fn(&mut Self) -> Parsed<Expr>,
     ) -> Parsed<Expr> {
-        let mut left = operand(self)?;
-        while let Some((_, operator)) = operators.iter().find(|own| self.s.accept_keyword(own.0)) {
+        let (start, mut left) = (self.s.clone(), operand(self)?);
+        while let Some((_, operator)) = operators.iter().find(|own| self.s.accept(own.0)) {
             left = binary(*operator, left, operand(self)?);
+            let text = start.rest().strip_suffix(self.s.rest()).unwrap_or_default();
+            if overflows_integer(&left) && !text.contains(|c: char| c.is_alphabetic()) {
+                return Err(start.expected("the result as one number, because PostgreSQL computes with 32 bits here, and overflows"));
+            }
         }
         Ok(left)
     }
@@ -102,26 +141,72 @@ impl ExpressionParser<'_, '_> {
     }
 
     fn any(&mut self) -> Parsed<Expr> {
-        self.chain(&[("OR", Binary::Or)], |own| own.chain(&[("AND", Binary::And)], Self::negation))
+        self.joined(("OR", Binary::Or), |own| own.joined(("AND", Binary::And), Self::comparison))
     }
 
-    /// In SQL, `NOT a < b` negates the comparison. The short spelling negates `a`.
-    fn negation(&mut self) -> Parsed<Expr> {
-        if !self.scope.is_short && self.s.accept_keyword("NOT") {
-            return Ok(Expr::Not(Box::new(self.nested(Self::negation)?)));
+    fn joined(
+        &mut self,
+        (word, operator): (&str, Binary),
+        part: fn(&mut Self) -> Parsed<Expr>,
+    ) -> Parsed<Expr> {
+        let (width, first) = (self.scope.columns.len(), self.s.clone());
+        let mut left = part(self)?;
+        while self.s.accept_keyword(word) {
+            let start = self.s.clone();
+            let checked = as_condition(left, width, &first)?;
+            left = binary(operator, checked, as_condition(part(self)?, width, &start)?);
         }
-        let mut left = self.sum()?;
-        loop {
-            let is_unequal = (self.s.peek_text(), self.s.peek_second()) == ("<", ">");
-            let operator = match COMPARISONS.iter().find(|own| !is_unequal && self.s.accept(own.0))
+        Ok(left)
+    }
+
+    fn comparing(&mut self) -> Option<Binary> {
+        if (self.s.peek_text(), self.s.peek_second()) == ("<", ">") {
+            return (self.s.accept("<") && self.s.accept(">")).then_some(Binary::Unequal);
+        }
+        let found = COMPARISONS.iter().find(|own| self.s.accept(own.0)).map(|own| own.1);
+        found.or_else(|| self.s.accept("=").then_some(Binary::Equal))
+    }
+
+    fn comparison(&mut self) -> Parsed<Expr> {
+        let (start, left) = (self.s.clone(), self.sum()?);
+        let Some(operator) = self.comparing() else { return Ok(left) };
+        let (mut sides, chained) = ([left, self.sum()?], self.s.clone());
+        if self.comparing().is_some() {
+            return Err(chained.expected("`AND`, because PostgreSQL does not chain comparisons"));
+        }
+        self.date_unset_time(&mut sides, &start)?;
+        let [left, right] = sides;
+        Ok(binary(operator, left, right))
+    }
+
+    /// In a test of a column's age, such as `seen < now() - interval '1 minute'`, lets a column that
+    /// nothing has set count as old.
+    fn date_unset_time(&self, sides: &mut [Expr; 2], start: &Scanner<'_>) -> Parsed<()> {
+        let Scope { columns, rows, .. } = self.scope;
+        let is_age = match &*sides {
+            [Expr::Var(_), Expr::Var(_)] => false,
+            [Expr::Var(_), Expr::Binary(Binary::Add, sum, _)]
+            | [Expr::Binary(Binary::Add, sum, _), Expr::Var(_)]
+                if has_variable(sum, columns.len()) =>
             {
-                Some(found) => found.1,
-                None if self.s.accept("=") => Binary::Equal,
-                None if self.s.accept("<") && self.s.accept(">") => Binary::Unequal,
-                None => return Ok(left),
-            };
-            left = binary(operator, left, self.sum()?);
+                false
+            }
+            _ => sides.iter().any(|side| has_variable(side, columns.len())),
+        };
+        let mut found = sides.iter_mut().filter_map(|side| summed_column(side, columns.len()));
+        let Some(column @ &mut Expr::Var(place)) = found.next().filter(|_| is_age) else {
+            return Ok(());
+        };
+        if rows.iter().any(|row| row[place] > 0) {
+            let message = format!(
+                "this tests how old `{}` is, but in the first rows it is a time after the run’s start; \
+                 give those rows a negative number of milliseconds, or 0 for a time that was never set",
+                columns[place]
+            );
+            return Err(LineError { at: start.peek().map_or(0, |token| token.at), message });
         }
+        *column = binary(Binary::Or, Expr::Var(place), Expr::Const(NEVER_SET_MS));
+        Ok(())
     }
 
     fn sum(&mut self) -> Parsed<Expr> {
@@ -140,7 +225,9 @@ impl ExpressionParser<'_, '_> {
         } else if self.s.accept("-") {
             return Ok(binary(Binary::Sub, Expr::Const(0), self.nested(Self::operand)?));
         } else if self.s.accept_keyword("NOT") {
-            return Ok(Expr::Not(Box::new(self.nested(Self::operand)?)));
+            // Wherever it stands, `NOT` negates the whole comparison after it.
+            let (start, inner) = (self.s.clone(), self.comparison()?);
+            return Ok(Expr::Not(Box::new(as_condition(inner, self.scope.columns.len(), &start)?)));
         } else if self.s.accept(":") {
             self.split_subtraction();
             let name = self.s.take("the name of a local, as in `:me`")?;
@@ -207,7 +294,7 @@ impl ExpressionParser<'_, '_> {
             let to =
                 |place| if place == 0 && reads_clock { PROPOSED_AT } else { columns.len() + place };
             return match values.iter().find(|value| value.0 == column) {
-                Some((_, value)) => Ok(moved(value, &to)),
+                Some((_, value)) => Ok(value.replaced(&|place| Expr::Var(to(place)))),
                 None if column > 0 => Ok(Expr::Const(0)),
                 None => Err(self
                     .s

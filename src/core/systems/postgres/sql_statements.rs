@@ -1,12 +1,14 @@
 //! Parses `SELECT`, `INSERT`, `UPDATE` and `DELETE` on one table.
 //!
-//! Version 0.3.0 had a short spelling of its own: small letters, `==`, and `insert into … set`.
-//! It still works, and its `select` still means `ORDER BY id LIMIT 1`.
+//! A few forms that PostgreSQL rejects are the *short spelling* of a standard one: `==`, `now`,
+//! `10s` and `insert into … set`. They mean the same as the standard form.
 
 use super::engine::{Order, WaitPolicy};
 use super::rows::{Assignments, Moment, RowStatement, RowVerb};
-use super::sql_expressions::{Parsed, Scope, expression, other_table, position, qualified};
-use crate::sim::{Expr, LocalNames, Scanner, instead, is_short_sql, local_name};
+use super::sql_expressions::{
+    Parsed, Scope, as_condition, expression, other_table, position, qualified,
+};
+use crate::sim::{Expr, LocalNames, Scanner, instead, local_name};
 use crate::systems::Vocabulary;
 
 pub(super) type ParseStatement =
@@ -43,6 +45,12 @@ pub(super) fn declare_outputs(code: &str, names: &mut LocalNames, known: &Vocabu
     }
 }
 
+/// The local for a returned column. PostgreSQL ignores the case of the name after `AS`.
+pub(super) fn output_local(names: &mut LocalNames, name: &str) -> usize {
+    let known = position(&names.locals, name).map(|place| names.locals[place].clone());
+    names.local(known.as_deref().unwrap_or(name))
+}
+
 pub(super) fn select(
     s: &mut Scanner<'_>,
     names: &mut LocalNames,
@@ -69,8 +77,7 @@ pub(super) fn select(
             WaitPolicy::Wait
         });
     }
-    let limit =
-        if limit.is_some() { limit } else { self::limit(s)? }.or(table.is_short.then_some(1));
+    let limit = if limit.is_some() { limit } else { self::limit(s)? };
     if !columns.accept("1") {
         table.outputs(&mut columns)?;
     }
@@ -168,6 +175,9 @@ struct TableParser<'a> {
     name: String,
     columns: &'a [String],
     names: &'a mut LocalNames,
+    /// The scenario's first rows.
+    rows: &'a [Vec<i64>],
+    /// The statement is an insert without `VALUES`. Its `DO UPDATE` needs no key and no table names.
     is_short: bool,
     moment: Option<Moment>,
     filter: Option<Expr>,
@@ -189,14 +199,15 @@ impl<'a> TableParser<'a> {
                 None => known.table(s)?,
             };
         let name = alias(s, followers)?.unwrap_or_else(|| tables[table].name.to_string());
-        let (columns, is_short) = (&tables[table].columns, is_short_sql(s.line()));
+        let (columns, rows) = (&tables[table].columns, &tables[table].rows);
         let (order, outputs) = (Vec::new(), Vec::new());
         Ok(TableParser {
             table,
             name,
             columns,
             names,
-            is_short,
+            rows,
+            is_short: false,
             moment: None,
             filter: None,
             order,
@@ -224,7 +235,7 @@ impl<'a> TableParser<'a> {
     ) -> Parsed<usize> {
         let twice = s.expected("each column at most once");
         let column = self.column(s)?;
-        if !self.is_short && before.any(|other| other == column) { Err(twice) } else { Ok(column) }
+        if before.any(|other| other == column) { Err(twice) } else { Ok(column) }
     }
 
     fn expression(
@@ -238,6 +249,7 @@ impl<'a> TableParser<'a> {
             columns,
             locals: &self.names.locals,
             excluded,
+            rows: self.rows,
             is_short: self.is_short,
         };
         expression(s, &scope, &mut self.moment)
@@ -260,9 +272,11 @@ impl<'a> TableParser<'a> {
 
     /// What an insert gives its columns. The others get 0, or the next `id`.
     fn values(&mut self, s: &mut Scanner<'_>) -> Parsed<Assignments> {
+        self.is_short =
+            position(&["SET", "", ";", "ON", "RETURNING", "within"], s.peek_text()).is_some();
         if s.accept_keyword("SET") {
             return self.assignments(s, &[], None);
-        } else if phrase(s, &["DEFAULT", "VALUES"])? || self.is_short {
+        } else if self.is_short || phrase(s, &["DEFAULT", "VALUES"])? {
             return Ok(Vec::new());
         }
         let mut columns = Vec::new();
@@ -302,7 +316,9 @@ impl<'a> TableParser<'a> {
 
     fn filter(&mut self, s: &mut Scanner<'_>, excluded: Excluded<'_>) -> Parsed<()> {
         if s.accept_keyword("WHERE") {
-            self.filter = Some(self.expression(s, self.columns, excluded)?);
+            let start = s.clone();
+            let condition = self.expression(s, self.columns, excluded)?;
+            self.filter = Some(as_condition(condition, self.columns.len(), &start)?);
         }
         Ok(())
     }
@@ -344,7 +360,7 @@ impl<'a> TableParser<'a> {
         while self.outputs.is_empty() || s.accept(",") {
             let column = self.column(s)?;
             let local = if s.accept_keyword("AS") { local_name(s)? } else { &self.columns[column] };
-            self.outputs.push((column, self.names.local(local)));
+            self.outputs.push((column, output_local(self.names, local)));
         }
         Ok(())
     }

@@ -242,7 +242,13 @@ fn on_rows(
         _ => Targets::table(table),
     };
     let takes = picks.then(|| Source::Table(table, statement.bound_filter(1, &[])));
-    let role =
-        WorkRole { writes, takes, table: Some(table), counts_rows: true, ..WorkRole::default() };
+    let role = WorkRole {
+        writes,
+        takes,
+        uses: statement.locals(),
+        table: Some(table),
+        counts_rows: true,
+        ..WorkRole::default()
+    };
     Ok(OwnOp { sets, role, ..instruction(s, verb, Sent::Rows(Rc::new(statement)))? })
 }

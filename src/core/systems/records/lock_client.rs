@@ -44,6 +44,8 @@ struct Item {
     /// The version that the holder wrote last, and the end of its lease if it has one.
     held: Option<(i64, Option<Local>)>,
     token: Option<Token>,
+    /// The acquire's time is up. The client notices that only after its next failed attempt.
+    is_late: bool,
 }
 
 #[derive(Clone)]
@@ -116,7 +118,7 @@ impl DynamoLockClient {
             let seen = Sighting::after(self.item(lock).seen, cx, record, true);
             self.item(lock).seen = Some(seen);
             if !seen.has_expired(cx.clock(ClockKind::Mono)) {
-                return self.set_timer(cx, lock, self.poll, Awaited::NextPoll);
+                return self.attempt_failed(cx, lock);
             }
             seen.report_takeover(cx, lock);
         }
@@ -153,7 +155,7 @@ impl DynamoLockClient {
     /// Goes on after a write that has not won the lock.
     fn ended(&mut self, cx: &mut ClientCx, lock: LockId, sent: Sent, outcome: Outcome) {
         if sent.write.ask == Ask::Acquire {
-            return self.set_timer(cx, lock, self.poll, Awaited::NextPoll);
+            return self.attempt_failed(cx, lock);
         }
         cx.note(Testimony::Answer(lock, sent.write.ask, outcome));
         let Item { task, held, .. } = *self.item(lock);
@@ -176,6 +178,13 @@ impl DynamoLockClient {
         cx.note(Testimony::Own(OwnEvent { lock: Some(lock), ..HEARTBEATS_END.event() }));
     }
 
+    fn attempt_failed(&mut self, cx: &mut ClientCx, lock: LockId) {
+        match self.item(lock).is_late {
+            true => self.end_acquire(cx, lock),
+            false => self.set_timer(cx, lock, self.poll, Awaited::NextPoll),
+        }
+    }
+
     fn end_acquire(&mut self, cx: &mut ClientCx, lock: LockId) {
         self.awaited.take_where(cx, |awaited| awaited.0 == lock);
         if let Some(task) = self.items.remove(&lock).and_then(|item| item.task) {
@@ -191,7 +200,7 @@ impl DynamoLockClient {
                 self.send(cx, lock, again, asks(lock, sent.write.ask, false, None));
             }
             Awaited::Write(sent) => self.ended(cx, lock, sent, how),
-            _ => self.set_timer(cx, lock, self.poll, Awaited::NextPoll),
+            _ => self.attempt_failed(cx, lock),
         }
     }
 }
@@ -203,6 +212,10 @@ impl LockClient for DynamoLockClient {
 
     fn acquire(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let LockCall { task, lock, within, .. } = call;
+        let lease_end = self.item(lock).held.and_then(|held| held.1);
+        if lease_end.is_some_and(|end| cx.deadline_clock() >= end) {
+            cx.doubt(lock, BeliefEnd::Deadline);
+        }
         if self.item(lock).task.is_some_and(|other| other != task) || cx.state.believes(lock) {
             let why = Reason::Because("it already holds the lock or waits for it");
             cx.refuse_locally(lock, Ask::Acquire, why);
@@ -253,7 +266,8 @@ impl LockClient for DynamoLockClient {
             (Awaited::NextPoll, _) if task.is_some_and(|task| cx.waits(task)) => {
                 self.send(cx, lock, Awaited::Get, asks(lock, Ask::Acquire, false, None));
             }
-            (Awaited::NextPoll | Awaited::Limit, _) => self.end_acquire(cx, lock),
+            (Awaited::NextPoll, _) => self.end_acquire(cx, lock),
+            (Awaited::Limit, _) => self.item(lock).is_late = true,
             (Awaited::NextHeartbeat, Some((old, _))) => self.write(cx, lock, Some(old), Ask::Renew),
             (Awaited::NextHeartbeat, None) => self.end_heartbeats(cx, lock),
             (Awaited::Get | Awaited::Write(_), _) => {

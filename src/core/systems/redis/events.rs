@@ -2,6 +2,15 @@
 
 use crate::judge::{EventMark, EventMeaning, EventSpec, MarkIcon, MarkTone, Weight};
 
+pub(super) const PAST_EXPIRY: EventSpec = EventSpec {
+    kind: "past-expiry",
+    meaning: EventMeaning::Other,
+    about: "A command gives a lock’s key an expiry time in the past.",
+    weight: Weight::Decision,
+    says: "{node} gets an expiry time in the past from {client}, so the key expires at once.",
+    mark: None,
+};
+
 pub(super) const HOLD_COUNT: EventSpec = EventSpec {
     kind: "hold-count",
     meaning: EventMeaning::Other,
@@ -38,4 +47,4 @@ pub(super) const NO_NODE: EventSpec = EventSpec {
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Stale, "no node {value}"),
 };
 
-pub(super) const EVENTS: &[EventSpec] = &[HOLD_COUNT, SUBSCRIBE];
+pub(super) const EVENTS: &[EventSpec] = &[HOLD_COUNT, SUBSCRIBE, PAST_EXPIRY];

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::instruction::{Action, Instruction, NamedRequest};
 use super::observer::RedisObserver;
-use super::protocol::{Command, Lifetime, Reply, ScriptCall, SetReply};
+use super::protocol::{Bounds, Command, Lifetime, Reply, ScriptCall, SetReply};
 use super::signatures::Slot;
 use super::version::Version;
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
@@ -37,8 +37,10 @@ enum ReplyMeaning {
     /// Nothing: the reply is an old value, or that of a script without a `return`. Only a `locked`
     /// line says what the program makes of it.
     Open,
-    /// 1 means yes, and a higher count means no.
+    /// 1 means yes, and any other count means no. For the program, even a count of 0 is `ok`.
     Count,
+    /// 1 means yes. 0 may only mean that a condition such as `GT` did not hold.
+    Conditional,
 }
 
 fn message_name(instruction: &Instruction) -> &'static str {
@@ -63,7 +65,7 @@ pub(super) fn number_in(reply: &Reply) -> i64 {
     }
 }
 
-pub(super) fn outcome_of(reply: &Reply) -> Outcome {
+fn outcome_of(reply: &Reply) -> Outcome {
     match reply {
         Reply::Error(_) => Outcome::Rejected,
         Reply::Nil | Reply::Number(0) => Outcome::Refused,
@@ -101,8 +103,11 @@ impl NamedCall {
                 (Some(set.life), ReplyMeaning::Open)
             }
             (Command::Set(set), _) => (Some(set.life), ReplyMeaning::Plain),
+            (Command::Expire { life, only, .. }, _) if *only != Bounds::default() => {
+                (Some(*life), ReplyMeaning::Conditional)
+            }
             (Command::Expire { life, .. }, _) => (Some(*life), ReplyMeaning::Plain),
-            (Command::Add(..), _) => (None, ReplyMeaning::Count),
+            (Command::Add(..) | Command::Left { .. }, _) => (None, ReplyMeaning::Count),
             _ => (None, ReplyMeaning::Plain),
         };
         let ttl = if let Some(Lifetime::For(ms)) = life {
@@ -120,6 +125,13 @@ impl NamedCall {
             call,
             NamedRequest { instruction: instruction.clone(), values, command: command.into(), ask },
         )
+    }
+
+    pub fn outcome(self, reply: &Reply) -> Outcome {
+        match (self.meaning, reply) {
+            (ReplyMeaning::Count, Reply::Number(_)) => Outcome::Ok,
+            _ => outcome_of(reply),
+        }
     }
 
     /// Ends the call without a reply.
@@ -150,7 +162,7 @@ impl NamedCall {
         own: Option<i64>,
         deadline: Option<Local>,
     ) {
-        let outcome = outcome_of(reply);
+        let outcome = self.outcome(reply);
         if let Some(place) = self.into.filter(|_| outcome != Outcome::Rejected && cx.waits(task)) {
             cx.set_local(place, number_in(reply));
         }
@@ -158,6 +170,9 @@ impl NamedCall {
         match (self.ask, outcome) {
             (None, _) | (_, Outcome::Rejected) => self.failed(cx, (task, lock), outcome),
             (Some(Ask::Holder), _) => looked(cx, (task, lock), reply, own),
+            (Some(ask), Outcome::Refused) if self.meaning == ReplyMeaning::Conditional => {
+                cx.answer(task, lock, ask, outcome);
+            }
             (Some(Ask::Renew), Outcome::Refused) if !is_open => cx.refused(task, lock, Ask::Renew),
             (Some(ask), _) if self.meaning == ReplyMeaning::Count && *reply != Reply::Number(1) => {
                 cx.note(Testimony::Answer(lock, ask, Outcome::Refused));

@@ -143,6 +143,19 @@ impl RedisObserver {
         self.of(lock).vote(quorum(masters), now, master, vote, why)
     }
 
+    /// Keeps the present grant if its key had expired, but was not yet deleted when the clock went back.
+    pub(super) fn revive(&mut self, lock: LockId, now: Micros, vote: Option<&MasterVote>) {
+        let poll = self.of(lock);
+        if let (Some(seated), Some(vote)) = (&mut poll.seated, vote)
+            && poll.votes.iter().any(|old| old.master == vote.master)
+            && seated.value == vote.value
+            && seated.ends.is_some_and(|end| end <= now)
+            && vote.gone.is_some_and(|gone| gone > now)
+        {
+            seated.ends = None;
+        }
+    }
+
     /// Records the grant for the majority that the last vote created.
     pub(super) fn seat(
         &mut self,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::events::{NO_NODE, VOTES};
 use super::instruction::{Instruction, spell};
-use super::named_calls::{NamedCall, number_in, outcome_of};
+use super::named_calls::{NamedCall, number_in};
 use super::observer::RedisObserver;
 use super::protocol::Reply;
 use super::redlock::quorum;
@@ -32,6 +32,7 @@ struct Call {
 /// A request to one node.
 #[derive(Clone, Copy, Debug)]
 struct Leg {
+    named: NamedCall,
     call: u64,
     index: usize,
     node: ProcId,
@@ -90,7 +91,7 @@ impl NodeCommands {
             let number = cx.state.request();
             let body = Body::new(named.name, number, request.clone());
             cx.ask(node, body.with_token(named.value.map(Token)).spelled(spell), note.take());
-            let leg = Leg { call: id, index, node, conn: cx.connection(node) };
+            let leg = Leg { named, call: id, index, node, conn: cx.connection(node) };
             self.legs.add(cx, number, Some(patience), leg);
         }
         let (sent, answers) = (cx.now(), vec![None; nodes.len()]);
@@ -136,7 +137,7 @@ impl NodeCommands {
 
     pub fn on_reply(&mut self, cx: &mut ClientCx, request: u64, reply: &Reply) {
         if let Some(leg) = self.legs.take(cx, request) {
-            self.hear(cx, leg, (outcome_of(reply), number_in(reply)));
+            self.hear(cx, leg, (leg.named.outcome(reply), number_in(reply)));
         }
     }
 

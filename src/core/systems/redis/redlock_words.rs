@@ -81,7 +81,7 @@ fn parse(
     })
 }
 
-fn node(s: &mut Scanner<'_>, names: &LocalNames) -> Result<Option<Expr>, LineError> {
+fn node(s: &mut Scanner<'_>, names: &mut LocalNames) -> Result<Option<Expr>, LineError> {
     if s.accept_keyword("all") {
         s.accept_keyword("nodes");
         return Ok(None);
@@ -91,5 +91,5 @@ fn node(s: &mut Scanner<'_>, names: &LocalNames) -> Result<Option<Expr>, LineErr
         return Ok(Some(Expr::Const(i64::from(letter - b'a') + 1)));
     }
     let wrong = s.expected("`all`, a node such as `redis-a`, or its number from 1");
-    Expr::parse_value(s, &names.locals).map(Some).map_err(|_| wrong)
+    names.operand(s).map(Some).map_err(|_| wrong)
 }

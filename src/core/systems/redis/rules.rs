@@ -282,6 +282,12 @@ const SERVER: &[Rule] = &[
         "Numbers in a script have 53 bits of precision, so a counter repeats values beyond 2^53.",
         "Lua numbers are doubles (Redis documentation, “Redis Lua API reference”).",
     ),
+    Rule::recorded(
+        "An expiry time in the past deletes the key at once.",
+        "Redis 7.0.15",
+        &[steps("more-redis-7.0/exact_end", 13, 14)],
+    )
+    .under(&["past-expiry"]),
 ];
 
 const REDLOCK: &[Rule] = &[

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use super::client::RedisClient;
 use super::config::Start;
-use super::events::{EVENTS, NO_NODE, VOTES};
+use super::events::{EVENTS, NO_NODE, PAST_EXPIRY, VOTES};
 use super::key_names::key_taken_by;
 use super::labels::label;
 use super::persistence::{Fsync, Persistence, default_save};
@@ -189,7 +189,7 @@ impl System for Redlock {
     }
 
     fn events(&self) -> &'static [EventSpec] {
-        &[VOTES, NO_NODE]
+        &[VOTES, NO_NODE, PAST_EXPIRY]
     }
 
     fn words(&self) -> &'static [OwnWord] {

@@ -5,10 +5,10 @@
 //! when the key is deleted, gets another value or expires on the server's clock. A counter stays with
 //! the client that has counted to 1.
 
-use super::events::HOLD_COUNT;
+use super::events::{HOLD_COUNT, PAST_EXPIRY};
 use super::keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
-use super::observer::{Agreed, MasterVote, RedisObserver};
-use super::protocol::{Command, Reply, SetCondition, SetReply};
+use super::observer::{Agreed, MasterVote, RedisObserver, VoteEffect};
+use super::protocol::{Bounds, Command, Reply, SetCondition, SetReply};
 use super::scripts::Script;
 use super::string::Text;
 use crate::judge::{Ask, Grant, LockId, Mode, OwnEvent, Reason, Testimony, Token, TruthEnd};
@@ -127,6 +127,40 @@ pub(super) fn text(entry: Option<&KeyEntry>) -> Option<&Text> {
     }
 }
 
+/// Why `EXPIRE` has left an existing key alone.
+fn unmet_bound(only: Bounds, has_ttl: bool) -> &'static str {
+    match has_ttl {
+        true if only.absent => "NX demands a key without a TTL",
+        false if only.present => "XX demands a key with a TTL",
+        _ if only.later => "GT demands a later expiry than the key has",
+        _ => "LT demands an earlier expiry than the key has",
+    }
+}
+
+/// Reports a command that makes a lock's key expire at once. On a single server, that cuts the
+/// holder's lease short.
+fn report_past_expiry(cx: &mut Cx<'_, Locks>, lock: (LockId, usize), value: &Text, by: ProcId) {
+    let now = cx.now();
+    let held = cx.observer::<RedisObserver>().seated(lock.0, value);
+    cx.note(Testimony::Own(OwnEvent { client: Some(by), ..PAST_EXPIRY.event() }));
+    if let Some((grant, _, ends)) = held
+        && lock.1 == 1
+        && ends.is_none_or(|end| end > now)
+    {
+        cx.note(Testimony::Extend(grant, Some(Micros::ZERO), Some(now), by));
+    }
+}
+
+/// An extension counts once a majority agrees to it. A majority may also consist of keys from several
+/// attempts. The last attempt extends that promise once it has a majority of its own.
+fn is_extended(agreed: Agreed, turn: &VoteEffect, context: CommandContext) -> bool {
+    match agreed {
+        Agreed::Now => turn.made.is_none(),
+        Agreed::Before => context.extends && turn.moved.is_some(),
+        Agreed::No => false,
+    }
+}
+
 const FIRST_COUNT: Text = Text::Number(1);
 
 /// The value that the holder has given to a lock's key. Other clients raise a counter afterwards.
@@ -226,9 +260,16 @@ impl Witness {
             Command::Del(keys) => (keys.first(), Ask::Release),
             _ => return,
         };
-        let seat = self.seats.iter().position(|seat| Some(&seat.keys.lock) == key);
-        if let Some(index) = seat {
-            self.refuses(cx, (LockId(index as u16), by), ask, error);
+        let Some(index) = self.seats.iter().position(|seat| Some(&seat.keys.lock) == key) else {
+            return;
+        };
+        let lock = LockId(index as u16);
+        match (command, &self.seats[index].held) {
+            (Command::Expire { only, .. }, Some(held)) if error.is_none() && self.masters == 1 => {
+                let why = Reason::Because(unmet_bound(*only, held.expires.is_some()));
+                cx.note(Testimony::Refuse(lock, by, ask, why));
+            }
+            _ => self.refuses(cx, (lock, by), ask, error),
         }
     }
 
@@ -426,6 +467,13 @@ impl LockKeyState {
         let agreed = value.as_ref().map_or(Agreed::No, |v| {
             cx.observer::<RedisObserver>().agrees(lock, v, (me, context.request))
         });
+        let is_past = vote.as_ref().and_then(|vote| vote.gone).is_some_and(|gone| gone <= now);
+        if let Some(value) = value.as_ref().filter(|_| is_past) {
+            report_past_expiry(cx, lock, value, context.by);
+        }
+        if lock.1 == 1 && context.by == me {
+            cx.observer::<RedisObserver>().revive(lock.0, now, vote.as_ref());
+        }
         let mut turn = cx.observer::<RedisObserver>().vote(lock, now, me, vote, why);
         if cx.is_stopped() {
             // The clock changed while the server is stopped. Report only the new expiry, which is a
@@ -438,16 +486,8 @@ impl LockKeyState {
         if let Some((grant, why)) = turn.ended {
             cx.note(Testimony::Free(grant, why));
         }
-        // An extension counts once a majority agrees to it. A majority may also consist of keys
-        // from several attempts. The last attempt extends that promise once it has a majority of
-        // its own.
-        let extended = match (agreed, turn.made.is_some(), turn.moved.is_some()) {
-            (Agreed::Now, false, _) => true,
-            (Agreed::Before, _, moved) => context.extends && moved,
-            _ => false,
-        };
         let seated = value
-            .filter(|_| extended)
+            .filter(|_| is_extended(agreed, &turn, context))
             .and_then(|v| cx.observer::<RedisObserver>().seated(lock.0, &v));
         if let Some((grant, value, ends)) = seated {
             let promised = cx.observer::<RedisObserver>().promised(lock.0, &value, now);

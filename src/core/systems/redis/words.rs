@@ -12,7 +12,8 @@ use super::version::Version;
 use crate::judge::{Ask, LockId};
 use crate::sim::Outcome::{self, Closed, Refused, Rejected, Timeout};
 use crate::sim::{
-    Expr, LineError, LocalNames, Micros, Scanner, is_quote, list, local_name, meant, script_in,
+    Expr, Function, LineError, LocalNames, Micros, Origin, Scanner, is_quote, list, local_name,
+    meant, script_in,
 };
 use crate::systems::{OwnOp, OwnWord, Vocabulary, WordDoc, WorkRole};
 
@@ -120,6 +121,7 @@ fn op(mut instruction: Instruction, s: &mut Scanner<'_>, names: &mut LocalNames)
         let key = instruction.keys[0].to_string();
         instruction.into =
             (local_name(&mut Scanner::new(&key)) == Ok(&key)).then(|| names.local(&key));
+        instruction.into.into_iter().for_each(|place| names.set_origin(place, Origin::Key));
     }
     let ask =
         instruction.ask(false, instruction.slot(Slot::Expected) == instruction.slot(Slot::Value));
@@ -164,7 +166,17 @@ fn command(
             )));
         };
         arguments.push(Argument::Option(option));
+        let start = s.clone();
         arguments.extend(slot.map(|slot| argument(slot, s, names)).transpose()?);
+        if let (Some(relative), Some(Argument::Number(_, time))) =
+            (option.strip_suffix("AT"), arguments.last_mut())
+        {
+            check_time(relative, names.origin(time), &start)?;
+            // The simulated clock starts at 0, but on a real one a time shortly before now is not negative.
+            if names.origin(time) == Origin::Clock {
+                *time = Expr::Call(Function::Max, Box::new(time.clone()), Box::new(Expr::Const(1)));
+            }
+        }
     }
     let (lock, action) = (
         lock_named(&key, &known.locks),
@@ -191,6 +203,33 @@ fn command(
     op(instruction, s, names)
 }
 
+/// Refuses a time for `EXAT` or `PXAT` that would work only because the simulated clock starts at 0.
+/// `relative` is the option without its `AT`.
+fn check_time(relative: &str, origin: Origin, start: &Scanner<'_>) -> Parsed<()> {
+    Err(match (origin, relative) {
+        (Origin::Fixed | Origin::Duration, _) => start.expected(&format!(
+            "a time that is computed from `now()`, because `{relative}AT` counts from 1970; for a TTL, write `{relative}`"
+        )),
+        (Origin::Clock, "EX") => start.expected("seconds, but `now()` counts milliseconds; write `PXAT`, and add milliseconds"),
+        _ => return Ok(()),
+    })
+}
+
+/// The byte at which the next argument ends, if a negative one follows it, as in `me -1`.
+fn before_negative(s: &Scanner<'_>) -> Option<usize> {
+    let (rest, mut depth) = (s.rest(), 0);
+    let end = rest.char_indices().find(|&(at, sign)| {
+        depth += i32::from(sign == '(') - i32::from(sign == ')');
+        let follows_value = rest[..at].ends_with(char::is_whitespace)
+            && rest[..at].trim_end().ends_with(|c: char| c.is_alphanumeric() || "_)".contains(c));
+        sign == '-'
+            && depth == 0
+            && follows_value
+            && !rest[at + 1..].starts_with(char::is_whitespace)
+    });
+    Some(s.line().len() - rest.len() + end?.0)
+}
+
 /// A lock, or another key such as `lock:count`. Any name may be a counter, unless it looks like a typo.
 fn key(s: &mut Scanner<'_>, known: &Vocabulary, may_be_new: bool) -> Parsed<String> {
     let is_quoted = s.peek_text().starts_with(is_quote) && s.accept(s.peek_text());
@@ -212,7 +251,16 @@ fn key(s: &mut Scanner<'_>, known: &Vocabulary, may_be_new: bool) -> Parsed<Stri
     Ok(name)
 }
 
-fn argument(slot: Slot, s: &mut Scanner<'_>, names: &LocalNames) -> Parsed<Argument> {
+fn argument(slot: Slot, s: &mut Scanner<'_>, names: &mut LocalNames) -> Parsed<Argument> {
+    let Some(end) = before_negative(s) else { return whole_argument(slot, s, names) };
+    let mut alone = Scanner::new(&s.line()[..end]);
+    alone.skip_to(s.line().len() - s.rest().len());
+    let argument = whole_argument(slot, &mut alone, names)?;
+    s.skip_to(end - alone.rest().len());
+    Ok(argument)
+}
+
+fn whole_argument(slot: Slot, s: &mut Scanner<'_>, names: &mut LocalNames) -> Parsed<Argument> {
     let text = s.peek_text();
     let (wanted, unit) = match slot {
         Slot::Seconds => ("seconds, such as `10`", 1_000_000),
@@ -229,9 +277,13 @@ fn argument(slot: Slot, s: &mut Scanner<'_>, names: &LocalNames) -> Parsed<Argum
     let is_missing = text.is_empty()
         || text.starts_with(is_quote)
         || ["NX", "XX", "EX", "PX", "IFEQ"].iter().any(|word| word.eq_ignore_ascii_case(text));
-    let missing = s.expected(wanted);
-    let expr = Expr::parse_value(s, &names.locals)
-        .map_err(|error| if is_missing { missing } else { error })?;
+    let (start, missing) = (s.clone(), s.expected(wanted));
+    let expr = names.operand(s).map_err(|error| if is_missing { missing } else { error })?;
+    if slot == Slot::Seconds && names.origin(&expr) == Origin::Duration {
+        return Err(start.expected(
+            "seconds, but a length counts milliseconds; write `PX`, `PSETEX` or `PEXPIRE`",
+        ));
+    }
     Ok(Argument::Number(slot, expr))
 }
 
@@ -242,12 +294,22 @@ fn eval(s: &mut Scanner<'_>, names: &mut LocalNames, known: &mut Vocabulary) -> 
         return Err(s.expected("a script in quotes and its number of keys, as in `EVAL \"return redis.call('del', KEYS[1])\" 1 lock`"));
     };
     let before = code[..text.start].chars().count();
+    let (at_script, source) = (s.clone(), code[text.clone()].to_ascii_uppercase());
     let script =
         lua::parse(&code[text]).map_err(|error| LineError { at: before + error.at, ..error })?;
     s.skip_to(after);
     let mut keys = Vec::new();
     for _ in 0..s.number("the number of keys")? {
-        let is_first = keys.is_empty();
+        let (name, is_first) = (s.peek_text(), keys.is_empty());
+        let local = names.locals.iter().position(|local| local == name).map(Expr::Var);
+        if local.is_some_and(|local| names.origin(&local) != Origin::Key)
+            && s.peek_second() != ":"
+            && lock_named(name, &known.locks).is_none()
+        {
+            return Err(s.expected(
+                "a key, and not a local; lower the number of keys, and read the local from `ARGV`",
+            ));
+        }
         keys.push(key(s, known, !is_first)?);
     }
     let mut arguments = Vec::new();
@@ -256,6 +318,16 @@ fn eval(s: &mut Scanner<'_>, names: &mut LocalNames, known: &mut Vocabulary) -> 
             true => quoted_word(s)?,
             false => argument(Slot::Number, s, names)?,
         });
+    }
+    let origins = arguments.iter().filter_map(|argument| match argument {
+        Argument::Number(_, value) => Some(names.origin(value)),
+        _ => None,
+    });
+    let is_fixed = origins.max() <= Some(Origin::Duration);
+    for relative in
+        ["EX", "PX"].into_iter().filter(|own| is_fixed && source.contains(&format!("{own}AT")))
+    {
+        check_time(relative, Origin::Fixed, &at_script)?;
     }
     let lock_of = |key: &KeyArgument| -> Option<LockId> {
         let name = match key {

@@ -46,7 +46,9 @@ impl Terms {
                 (self.known.ok_or(Rejection::Unread)? == version, Unmet::Version)
             }
             Some(Condition::Fresh) => (version == 0, Unmet::Fresh),
-            Some(Condition::Cells(expr)) => (expr.eval(&values()) != 0, Unmet::Cells),
+            Some(Condition::Cells(expr)) => {
+                (expr.compute(&values()).is_ok_and(|n| n != 0), Unmet::Cells)
+            }
         };
         if holds { Ok(()) } else { Err(Rejection::Unmet(unmet)) }
     }

@@ -48,7 +48,11 @@ pub(super) fn of_fault(run: &Run, id: EventId, event: &Event<Testimony>) -> Opti
             make(SignKind::Notice, Role::Muted, &[key, value]).map(|made| Sign { node, ..made })
         }
         What::Limit(limit) => {
-            let why = if limit == Limit::Steps { "never waits:" } else { "too long:" };
+            let why = match limit {
+                Limit::Steps => "never waits:",
+                Limit::Arithmetic { .. } => "error:",
+                _ => "too long:",
+            };
             make(SignKind::Notice, Role::Danger, &[why, "run stops here"])
         }
         _ => None,

@@ -24,7 +24,7 @@ impl Plot<'_> {
             (found, findings) = findings.split_at(findings.partition_point(|f| f.event() <= id));
             let worst = found.iter().filter_map(|f| self.harm(f)).min_by_key(|harm| harm.0);
             let harm = worst.map(|harm| harm.1);
-            let mut harms = found.iter().filter(|f| f.is_harm());
+            let mut harms = found.iter().filter(|f| f.is_failure());
             let follows = harms.all(|f| matches!(f, Finding::InvariantBroken { .. }));
             if let Some(Testimony::Accept(op, write, ..)) = event.note() {
                 explained = harm.as_ref().filter(|harm| harm.role == Role::Danger).map(|_| id);

@@ -243,7 +243,9 @@ impl Plot<'_> {
                 Testimony::Check(_, holds) if checked.insert(event.node, holds) != Some(holds) => {
                     self.mention(id);
                 }
-                Testimony::Told(_, outcome) if outcome.unknown() || outcome == Outcome::Closed => {
+                Testimony::Told(_, outcome, _)
+                    if outcome.unknown() || outcome == Outcome::Closed =>
+                {
                     self.mention(id);
                 }
                 Testimony::Answer(_, Ask::Renew, outcome) if outcome.unknown() => self.mention(id),

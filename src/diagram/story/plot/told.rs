@@ -148,10 +148,10 @@ fn deed(note: &Testimony) -> Option<&'static str> {
     Some(match note {
         Testimony::Check(_, true) => "checks: still\u{a0}mine",
         Testimony::Check(_, false) => "checks: expired",
-        Testimony::Answer(.., Outcome::Closed) | Testimony::Told(_, Outcome::Closed) => {
+        Testimony::Answer(.., Outcome::Closed) | Testimony::Told(_, Outcome::Closed, _) => {
             "loses its connection"
         }
-        Testimony::Answer(.., outcome) | Testimony::Told(_, outcome) if outcome.unknown() => {
+        Testimony::Answer(.., outcome) | Testimony::Told(_, outcome, _) if outcome.unknown() => {
             "gets no reply"
         }
         Testimony::Answer(.., Outcome::Refused) => "is refused",

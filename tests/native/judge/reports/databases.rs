@@ -222,11 +222,10 @@ fn an_embedding_arrives_after_its_source_was_deleted() {
         let case = case.table("pending", "source").row("pending", &[("source", 1)]);
         case.table("vectors", "vector").client("app", "1s", &app).client("worker", "0s", worker)
     };
-    // The mend was expected to be safe, but only a final condition shows a later repair.
+    // Only a final condition shows a later repair.
     let ending = |clean_up| case(clean_up).at_end("count(vectors) == count(sources)");
     ending("").expect("verdict Inconsistent data; final_broken == 1");
-    ending("insert into pending set source = 1")
-        .expect("verdict Inconsistent data; final_broken == 0");
+    ending("insert into pending set source = 1").expect("verdict Safe; final_broken == 0");
 }
 
 /// Kinto/kinto#1396. The mend is ours.

@@ -38,6 +38,7 @@ impl SqlState {
     pub const WARNING: SqlState = SqlState("01000");
     pub const CONNECTION_DOES_NOT_EXIST: SqlState = SqlState("08003");
     pub const CARDINALITY_VIOLATION: SqlState = SqlState("21000");
+    pub const OUT_OF_RANGE: SqlState = SqlState("22003");
     pub const UNIQUE_VIOLATION: SqlState = SqlState("23505");
     pub const ACTIVE_TRANSACTION: SqlState = SqlState("25001");
     pub const NO_ACTIVE_TRANSACTION: SqlState = SqlState("25P01");

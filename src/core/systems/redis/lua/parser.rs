@@ -4,6 +4,7 @@ use super::syntax::{Function, KeyArgument, LARGEST, List, LuaScript, Operator, S
 use super::tokens::{Token, tokens};
 use crate::sim::{LineError, instead, list};
 use crate::systems::redis::signatures::{SIGNATURES, Signature};
+use crate::systems::redis::string::Text;
 
 type Parsed<T> = Result<T, LineError>;
 
@@ -11,6 +12,9 @@ type Parsed<T> = Result<T, LineError>;
 const DEEPEST: u32 = 32;
 /// Lua's own limit.
 const MOST_LOCALS: usize = 200;
+
+const NO_WORDS: &str = "a program has only numbers, so it cannot tell one word from another; return 1 for yes \
+    and 0 for no, and test the reply with `if ok`";
 
 const KEYWORDS: &str = "and break do else elseif end false for function if in local nil not or repeat return then true until while";
 const GLOBALS: [&str; 6] = ["KEYS", "ARGV", "redis", "tonumber", "tostring", "math"];
@@ -73,6 +77,7 @@ pub(in crate::systems::redis) fn parse(text: &str) -> Parsed<LuaScript> {
         depth: 0,
         locals: Vec::new(),
         divisions: Vec::new(),
+        words: Vec::new(),
         script,
     };
     parser.script.body = parser.block()?;
@@ -96,6 +101,8 @@ struct Parser<'s> {
     locals: Vec<(&'s str, usize)>,
     /// The places of the divisions that no function has rounded yet.
     divisions: Vec<usize>,
+    /// The slots that can hold a word.
+    words: Vec<usize>,
     script: LuaScript,
 }
 
@@ -171,11 +178,9 @@ impl<'s> Parser<'s> {
         } else if self.accept("return") {
             let is_bare = self.ends_block() || self.peek() == ";";
             self.script.returns |= !is_bare;
-            return Ok(Step::Return(if is_bare {
-                Term::Constant(Value::Nil)
-            } else {
-                self.term(0)?
-            }));
+            let refusal = self.wrong(NO_WORDS.into());
+            let value = if is_bare { Term::Constant(Value::Nil) } else { self.term(0)? };
+            return if self.may_be_word(&value) { Err(refusal) } else { Ok(Step::Return(value)) };
         } else if self.accept("do") {
             let block = self.block()?;
             return self.demand("end").map(|()| Step::Choose(vec![(always(), block)]));
@@ -198,7 +203,8 @@ impl<'s> Parser<'s> {
         match self.named()? {
             Term::Local(slot) => {
                 self.demand("=")?;
-                Ok(Step::Set(vec![slot], vec![self.term(0)?]))
+                let value = self.term(0)?;
+                Ok(self.set(vec![slot], vec![value]))
             }
             call @ (Term::Command(..) | Term::Function(..)) => Ok(Step::Call(call)),
             _ => Err(wrong),
@@ -225,7 +231,31 @@ impl<'s> Parser<'s> {
         // The values cannot see the new names.
         let values = if self.accept("=") { self.terms()? } else { Vec::new() };
         self.locals.extend(&names);
-        Ok(Step::Set(names.iter().map(|name| name.1).collect(), values))
+        Ok(self.set(names.iter().map(|name| name.1).collect(), values))
+    }
+
+    fn set(&mut self, slots: Vec<usize>, values: Vec<Term>) -> Step {
+        for (slot, value) in slots.iter().zip(&values) {
+            if self.may_be_word(value) {
+                self.words.push(*slot);
+            }
+        }
+        Step::Set(slots, values)
+    }
+
+    /// Whether a term can be a string that is no number.
+    fn may_be_word(&self, term: &Term) -> bool {
+        match term {
+            Term::Constant(Value::Text(text)) => Text::new(text).number().is_none(),
+            Term::Local(slot) => self.words.contains(slot),
+            Term::Element(List::Keys, _) | Term::Status(_) => true,
+            Term::Binary(Operator::And, _, right) => self.may_be_word(right),
+            Term::Binary(Operator::Or | Operator::Join, left, right) => {
+                self.may_be_word(left) || self.may_be_word(right)
+            }
+            Term::Function(Function::ToString, terms) => self.may_be_word(&terms[0]),
+            _ => false,
+        }
     }
 
     fn terms(&mut self) -> Parsed<Vec<Term>> {

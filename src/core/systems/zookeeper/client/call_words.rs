@@ -89,7 +89,11 @@ fn parent(s: &mut Scanner<'_>, known: &Vocabulary) -> Parsed<LockId> {
 }
 
 /// `lock/NUMBER`, or the number alone for the first lock.
-fn child(s: &mut Scanner<'_>, names: &LocalNames, known: &Vocabulary) -> Parsed<(LockId, Expr)> {
+fn child(
+    s: &mut Scanner<'_>,
+    names: &mut LocalNames,
+    known: &Vocabulary,
+) -> Parsed<(LockId, Expr)> {
     let first = s.peek_text();
     let is_path = first == "/" || known.locks.iter().any(|lock| lock == first);
     let lock = if is_path { parent(s, known)? } else { LockId(0) };
@@ -98,7 +102,7 @@ fn child(s: &mut Scanner<'_>, names: &LocalNames, known: &Vocabulary) -> Parsed<
             "a local with a znode’s number, as in `lock/mine`; a program cannot reach the parent",
         ));
     }
-    Ok((lock, Expr::parse_value(s, &names.locals)?))
+    Ok((lock, names.operand(s)?))
 }
 
 fn watch(s: &mut Scanner<'_>) -> bool {
@@ -205,9 +209,9 @@ pub(super) fn pick(
     let (mut below, mut above) = (None, None);
     loop {
         if below.is_none() && s.accept("below") {
-            below = Some(Expr::parse_value(s, &names.locals)?);
+            below = Some(names.operand(s)?);
         } else if above.is_none() && s.accept("above") {
-            above = Some(Expr::parse_value(s, &names.locals)?);
+            above = Some(names.operand(s)?);
         } else {
             break;
         }

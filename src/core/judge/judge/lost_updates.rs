@@ -1,0 +1,38 @@
+//! Finds the update that a write loses because it was computed from an outdated read.
+
+use super::Judge;
+use crate::judge::read_sets::{Basis, Seen};
+use crate::judge::terms::{Operation, SectionEnd, Write};
+use crate::sim::EventId;
+
+impl Judge {
+    /// A write that was computed from a read loses an update if another write took effect between
+    /// the two. Returns the write that it replaces, or its failed read if it replaces the first value.
+    ///
+    /// The task knows the writes that it has sent since that read, so those do not count. Nor do
+    /// copies, the write's own earlier tries, and the writes of its own transaction.
+    pub(super) fn outdated_basis(
+        &self,
+        op: &Operation,
+        write: &Write,
+        basis: Basis,
+    ) -> Option<EventId> {
+        if !write.from.has(op.cell) {
+            return None;
+        }
+        let is_atomic = self.sections.get(op.section)?.closed == Some(SectionEnd::Committed);
+        let is_known = |&(event, section, number): &(EventId, _, u32)| {
+            self.bases.get(&event) == Some(&basis.read)
+                || section == op.section
+                    && (is_atomic || write.retry_reads && number == write.number)
+        };
+        let last = self.history.writes_after(op.cell, 0).next();
+        let has_changed = match basis.seen {
+            Seen::Version(version) => self.history.writes_after(op.cell, version).next().is_some(),
+            Seen::Unread(value) => self.data.cells.get(usize::from(op.cell.0)) != Some(&value),
+        };
+        // If the last write is one of those, it has lost the update already.
+        (has_changed && !last.as_ref().is_some_and(is_known))
+            .then(|| last.map_or(basis.read, |last| last.0))
+    }
+}
