@@ -7,6 +7,8 @@
 //! assignment is known, and its sweepers for the first program. Exercises run in the page itself.
 //! A task's page has its assignment in the address's query, because a lesson rewrites the fragment.
 
+use std::hint::black_box;
+
 use lockscope_cluster::load_story_terms;
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::SANDBOX;
@@ -18,6 +20,7 @@ use lockscope_state::{Destination, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::frame::Stage;
 use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
 use super::playground_opening::{self, OPENING_CHUNK, OpeningChunk};
 use super::saved_work_chunk::{self, SAVED_WORK_CHUNK, SavedWorkChunk};
@@ -58,6 +61,10 @@ pub fn start_in_chunks(
     playground_chunk::DOWNLOAD.set(Some(playground));
     story_chunk::DOWNLOAD.set(Some(story));
     workbench_chunk::DOWNLOAD.set(Some(workbench));
+    // Lessons and the playground both need these. Naming them here puts them into the main module,
+    // where they take less room than in the files that chunks share.
+    black_box::<fn(Stage) -> Html>(|stage| stage.view());
+    black_box::<fn(&State, _) -> _>(State::after_without_workbench);
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
     browser::load_settings();
     browser::flush_before_input();
