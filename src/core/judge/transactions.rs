@@ -20,6 +20,8 @@ const CELLS: u16 = u16::MAX;
 struct Read {
     table: u16,
     id: Option<i64>,
+    /// The row that a `SELECT` has found.
+    values: Vec<i64>,
     columns: u64,
     /// The condition, if the result also depends on which rows meet it.
     range: Option<Option<Expr>>,
@@ -59,8 +61,9 @@ pub(super) struct Transactions {
 
 impl Transactions {
     /// Records a statement that finds this row, or none.
-    pub fn read(&mut self, event: EventId, query: &RowQuery, id: Option<i64>) {
-        let read = Read::of(query, id, event, query.spans || id.is_none());
+    pub fn read(&mut self, event: EventId, query: &RowQuery, row: Option<&[i64]>) {
+        let (id, values) = (row.map(|row| row[0]), row.unwrap_or_default().to_vec());
+        let read = Read { values, ..Read::of(query, id, event, query.spans || id.is_none()) };
         let reads = self.reads_of(query.section);
         reads.retain(|earlier| {
             let is_same = earlier.table == read.table
@@ -154,11 +157,14 @@ impl Transaction {
     ) {
         let (write, row) =
             (&*change.write, RowId { table: change.write.query.table, id: change.id });
-        // The statement has tested these columns again, so an outdated read of them decides nothing.
+        // The statement has tested these columns again, so an outdated read of them decides nothing,
+        // unless the new value comes from a number that is no longer there.
         for read in
             self.reads.iter_mut().filter(|read| (read.table, read.id) == (row.table, Some(row.id)))
         {
-            read.columns &= !(write.query.tested & !write.computed & !1);
+            let pairs = read.values.iter().zip(old.iter().flatten()).enumerate();
+            let same = pairs.fold(0, |same, (at, (then, now))| same | u64::from(then == now) << at);
+            read.columns &= !(write.query.tested & (same | !write.computed) & !1);
         }
         let mut read = Read::of(&write.query, Some(row.id), made, !write.inserts);
         read.columns |= write.sources;
@@ -179,6 +185,7 @@ impl Transaction {
         self.reads.push(Read {
             table: CELLS,
             id: Some(cell.0.into()),
+            values: Vec::new(),
             columns: 1,
             range: None,
             as_of,
@@ -232,6 +239,7 @@ impl Read {
         Read {
             table: query.table,
             id,
+            values: Vec::new(),
             columns: query.tested | query.returned,
             range: is_range.then(|| query.filter.clone()),
             as_of: query.snapshot.unwrap_or(event),

@@ -103,7 +103,7 @@ impl Judge {
     fn find(&mut self, id: EventId, query: &RowQuery, row: Option<&[i64]>) {
         self.sections.state(query.section).uses.0 = true;
         self.tables.reads.read(query, row);
-        self.tables.transactions.read(id, query, row.map(|row| row[0]));
+        self.tables.transactions.read(id, query, row);
         self.pick(id, query, row.map(|row| row[0]));
         let task = self.tasks.of(query.section);
         (task.has_failed, task.has_just_named) = (false, false);

@@ -284,10 +284,11 @@ pub fn link_writes(lines: &mut [Line<Op>]) {
     }
 }
 
-/// The line after a `BEGIN`, if that is the next call from `pc` on. Otherwise `pc` itself.
+/// The line after a database's `BEGIN`, if that is the next call from `pc` on. Otherwise `pc` itself.
+/// The word `begin` of other systems exists only to set what follows apart.
 fn after_begin(lines: &[Line<Op>], pc: usize) -> usize {
     let acts = |at: &usize| matches!(lines[*at].instr, Instr::Call(_) | Instr::Work(_));
-    let begins = |at: &usize| matches!(&lines[*at].instr, Instr::Call(op) if op.verb() == "begin");
+    let begins = |at: &usize| matches!(&lines[*at].instr, Instr::Call(op @ Op::Own(..)) if op.verb() == "begin");
     (pc..lines.len()).find(acts).filter(begins).map_or(pc, |at| at + 1)
 }
 
