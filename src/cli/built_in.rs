@@ -49,17 +49,22 @@ pub fn docs() -> Folder {
     folder(bundle::DOCS)
 }
 
-/// The base and the page of a site that others will visit.
-pub fn for_publishing() -> Result<(Base, Compiled), String> {
+/// The base and the page of a site that others will visit. A clone may not have built its page yet,
+/// and can still tell an author what is wrong with a folder.
+pub fn for_publishing() -> (Result<Base, String>, Result<Compiled, String>) {
     let read = || fs::read(clone().join(bundle::IN_A_CLONE)).unwrap_or_default().into();
     let bundle = carried().map_or_else(read, Cow::Borrowed);
-    let compiled = Compiled::of_bundle(&bundle).ok_or_else(|| {
-        format!("The page is not built yet. Run `cargo xtask build` in {}.", clone().display())
-    })?;
-    Ok((Base::of_bundle(&bundle)?, compiled))
+    let Some(compiled) = Compiled::of_bundle(&bundle) else {
+        let clone = clone().display();
+        return (
+            live_base(),
+            Err(format!("The page is not built yet. Run `cargo xtask build` in {clone}.")),
+        );
+    };
+    (Base::of_bundle(&bundle), Ok(compiled))
 }
 
-/// The base for `serve`. In a clone, it has the scripts and styles as they are now.
+/// The base for `check` and `serve`. In a clone, it has the scripts and styles as they are now.
 pub fn live_base() -> Result<Base, String> {
     carried().map_or_else(|| Base::of_clone(clone()), Base::of_bundle)
 }

@@ -11,6 +11,7 @@ mod attack;
 mod build;
 mod built_in;
 mod check;
+mod claims;
 mod grade;
 mod help;
 mod lesson_args;

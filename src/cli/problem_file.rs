@@ -1,12 +1,10 @@
-//! Loads a problem for a command, and tests what its file claims.
+//! Loads a problem for a command.
 
-use std::ops::ControlFlow;
 use std::path::Path;
 
-use lockscope_adversary::search_on_all_cores;
 use lockscope_core::sim::meant;
 use lockscope_lesson::{id_of_stem, input};
-use lockscope_problem::{Example, Problem, ProblemFile, Report};
+use lockscope_problem::{Problem, ProblemFile};
 
 use super::built_in;
 use super::lesson_file::located;
@@ -38,16 +36,4 @@ pub fn problem(name: &str) -> Result<Problem, Vec<String>> {
 pub fn read(file: &str) -> Result<ProblemFile, Vec<String>> {
     let bytes = input::bytes(file).map_err(|why| vec![format!("{file}: {why}")])?;
     ProblemFile::read(file, &bytes).map_err(|errors| located(file, &errors))
-}
-
-/// Attacks an example. The result says how it differs from its author's claim.
-pub fn objection(file: &str, problem: &Problem, example: &Example) -> Option<String> {
-    let brief = problem.brief(&example.programs).map_err(|all| all[0].mistake.message.clone());
-    match brief.and_then(|brief| search_on_all_cores(&brief, |_| ControlFlow::Continue(()))) {
-        Ok(search) => Some(format!(
-            "{file}:{}",
-            example.objection(&Report::of(problem, &example.programs, &search))?
-        )),
-        Err(why) => Some(format!("{file}: {why}")),
-    }
 }

@@ -13,12 +13,12 @@ use std::{env, io, process, thread};
 
 use changes::Stamps;
 use live_site::LiveSite;
-use lockscope_site::Preview;
 use lockscope_site::files::{Files, read_folder};
+use lockscope_site::{Findings, Preview};
 
+use super::built_in;
 use super::output::{Report, complain};
-use super::site_source::{SiteSource, add_unsaid, has_course};
-use super::{built_in, check};
+use super::site_source::{SiteSource, has_course, verdict};
 
 /// Show the lessons in your browser: the built-in ones, or those of a folder.
 #[derive(clap::Args)]
@@ -116,40 +116,35 @@ fn serve_lessons(source: &SiteSource<'_>, listener: TcpListener) -> Result<Strin
     })
 }
 
-/// What remains to be done after a change. Assertions can take seconds, so the page does not wait for them.
-struct Check {
-    /// The files and folders to check.
-    paths: Vec<String>,
-    /// Why the site could not be built.
-    error: Option<String>,
-}
-
-/// Shows the site of the present files. If they have errors, the last site stays.
-fn rebuild(source: &SiteSource<'_>, site: &LiveSite, is_edited: &dyn Fn(&Path) -> bool) -> Check {
-    let outline = built_in::live_base().and_then(|base| source.outline(base));
-    let mut paths = Vec::from_iter(source.to_check(outline.as_ref().ok()).map(String::from));
-    // The built-in lessons pass as they come, and checking all of them would take minutes.
-    let built_in = built_in::lessons();
-    let files = built_in.list().unwrap_or_default().lessons;
-    paths.extend(files.iter().map(|name| built_in.shown(name)).filter(|f| is_edited(f.as_ref())));
-    let shown = outline.map(|outline| {
-        outline.warnings.iter().for_each(|warning| complain(warning));
+/// Shows the site of the present files. If they have errors, the last site stays. Testing their
+/// claims can take seconds, so the page does not wait for that.
+fn rebuild(
+    source: &SiteSource<'_>,
+    site: &LiveSite,
+    is_edited: &dyn Fn(&Path) -> bool,
+) -> Findings {
+    let mut found = Findings::default();
+    if let Some(outline) = source.read(built_in::live_base(), &mut found) {
         site.show(Preview::new(outline, built_in::newest_page()));
-    });
-    Check { paths, error: shown.err() }
+    }
+    if source.folder.is_none() {
+        // The built-in files pass as they come, and testing all of them would take minutes.
+        found.lessons.retain(|(file, _)| is_edited(file.as_ref()));
+        found.problems.retain(|(file, _)| is_edited(file.as_ref()));
+    }
+    found
 }
 
 /// Reports the problems of each change, until the sender ends. It skips a change that a newer one has replaced.
-fn check_each(checks: &Receiver<Check>, site: &LiveSite, folder: Option<&str>) {
+fn check_each(checks: &Receiver<Findings>, site: &LiveSite, folder: Option<&str>) {
     let mut next = None;
-    while let Some(check) = next.take().or_else(|| checks.recv().ok()) {
-        let mut problems = Vec::from_iter(check.paths.iter().flat_map(|p| check::problems(p)));
-        add_unsaid(check.error.as_deref(), &mut problems);
+    while let Some(found) = next.take().or_else(|| checks.recv().ok()) {
+        let (problems, warnings) = verdict(found);
         next = checks.try_iter().last();
         if next.is_some() {
             continue;
         }
-        problems.iter().for_each(|problem| complain(problem));
+        warnings.iter().chain(&problems).for_each(|line| complain(line));
         if let (Some(folder), []) = (folder, &problems[..]) {
             println!("{folder} is in order. The page reloads when you save a file.");
         }

@@ -1,10 +1,11 @@
-//! What `serve` and `build` share: the folder of lessons that they make a site of.
+//! What `check`, `serve` and `build` share: the folder of lessons that they read.
 
 use std::path::Path;
 
-use lockscope_site::{Base, Folder, Outline};
+use lockscope_site::{Base, Findings, Folder, Outline};
 
 use super::built_in;
+use super::claims::{Attack, Claims};
 
 /// The folder that a site is made of.
 pub struct SiteSource<'a> {
@@ -25,35 +26,41 @@ impl<'a> SiteSource<'a> {
         }
     }
 
-    /// Reads the lessons.
-    ///
-    /// # Errors
-    /// The mistakes of the first wrong file, one to a line.
-    pub fn outline(&self, base: Base) -> Result<Outline, String> {
-        let built_in = built_in::lessons();
-        let own = self.folder.map(|folder| Folder::Disk(folder.into()));
-        Outline::new(base, own.as_ref().unwrap_or(&built_in), &built_in)
+    /// Reads the user's folder, or else the built-in lessons.
+    pub fn read(&self, base: Result<Base, String>, found: &mut Findings) -> Option<Outline> {
+        let folder = self.folder.map_or_else(built_in::lessons, |own| Folder::Disk(own.into()));
+        read_folder(base, &folder, found)
     }
+}
 
-    /// The folder whose lessons need a check. A course may consist of built-in lessons alone.
-    pub fn to_check(&self, outline: Option<&Outline>) -> Option<&'a str> {
-        let has_lessons = outline.is_some_and(|outline| !outline.lessons.is_empty());
-        let is_empty =
-            |folder: &str| Folder::Disk(folder.into()).list().is_ok_and(|l| l.lessons.is_empty());
-        self.folder.filter(|folder| !(has_lessons && is_empty(folder)))
+/// The one reading of a folder. `None` if `found` has errors.
+pub fn read_folder(
+    base: Result<Base, String>,
+    folder: &Folder,
+    found: &mut Findings,
+) -> Option<Outline> {
+    let base = base.map_err(|why| found.errors.push(why)).ok()?;
+    let outline = Outline::read(base, folder, &built_in::lessons(), found)?;
+    let is_empty =
+        outline.lessons.is_empty() && found.problems.is_empty() && found.tested.is_empty();
+    if is_empty && !matches!(folder, Folder::Trial(..)) {
+        let path = folder.shown("");
+        let path = path.trim_end_matches(['/', '\\']);
+        found.errors.push(format!("{path}: there is no lesson in this folder"));
+        return None;
     }
+    Some(outline)
+}
+
+/// Tests the claims of a site's files. Returns all that keeps it from being published, and the
+/// warnings, a line each.
+pub fn verdict(found: Findings) -> (Vec<String>, Vec<String>) {
+    let Claims { failures, warnings, .. } = Claims::of(&found, Attack::UntilSolved);
+    let errors = found.errors.iter().flat_map(|file| file.lines()).map(String::from);
+    (errors.chain(failures).collect(), [found.warnings, warnings].concat())
 }
 
 /// Whether a folder has a course file, and so holds somebody's own lessons.
 pub fn has_course(folder: &str) -> bool {
     Folder::Disk(folder.into()).spelling("course.toml").is_some()
-}
-
-/// Adds the error of a build to the problems that a check has found. Both report the first wrong file.
-pub fn add_unsaid(error: Option<&str>, problems: &mut Vec<String>) {
-    for line in error.unwrap_or_default().lines().map(String::from) {
-        if !problems.contains(&line) {
-            problems.push(line);
-        }
-    }
 }

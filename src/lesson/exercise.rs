@@ -60,7 +60,7 @@ pub struct Recall {
     pub answer: String,
     /// The lesson that the question reviews, if it is another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub from: Option<String>,
+    pub from: Option<SourceText>,
 }
 
 /// How much of a task is left to the learner.
@@ -107,6 +107,10 @@ pub struct LessonTask {
     /// The full edit list of a run that completes the task.
     #[serde(default)]
     pub solution: Vec<SourceText>,
+    /// Whether the site build has removed the solution. An empty one can be real: it undoes the
+    /// starting variant's edits.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hides_solution: bool,
 }
 
 /// A step of a task.

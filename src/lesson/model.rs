@@ -31,6 +31,9 @@ pub struct Lesson {
     /// The site's newest edition, if this one is outdated. The site build fills it in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub newest_edition: Option<u32>,
+    /// Whether the course leaves out the teacher's sheets. The site build fills it in.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub without_teacher_sheet: bool,
     /// The lesson that follows in the course. The site build fills it in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next: Option<NextLesson>,
@@ -202,6 +205,7 @@ impl Lesson {
             id: String::new(),
             edition: first_edition(),
             newest_edition: None,
+            without_teacher_sheet: false,
             next: None,
             number: None,
             title: String::new(),
@@ -234,6 +238,11 @@ impl Lesson {
             remember: Summary::default(),
             story_terms: SharedTerms::default(),
         }
+    }
+
+    /// Whether the lesson's site has a teacher's sheet for it. A case is for self-study.
+    pub fn has_teacher_sheet(&self) -> bool {
+        self.report.is_none() && !self.without_teacher_sheet
     }
 
     /// This lesson with other variants, and without its parts and switches.

@@ -1,6 +1,6 @@
 //! A variant: what it changes in the lesson's scenario.
 
-use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario};
+use lockscope_core::run::{ClientSpec, ResourceSpec, Scenario, StepSpec};
 use lockscope_core::sim::Table;
 use serde::{Deserialize, Serialize};
 
@@ -57,6 +57,9 @@ pub struct Variant {
     /// First rows that replace all of the scenario's, unless this is empty.
     #[serde(default, skip_serializing_if = "Table::is_empty")]
     pub rows: Table<String, Vec<Table<String, i64>>>,
+    /// Steps in addition to the scenario's. Only a quiz's variant has them, from its lesson.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub steps: Table<String, StepSpec>,
     /// Whether the variant adds a gateway to a scenario without one.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub gateway: bool,
@@ -93,6 +96,7 @@ impl Variant {
             invariant: scenario.invariant,
             final_condition: scenario.final_condition,
             rows: scenario.rows,
+            steps: scenario.steps,
             gateway: scenario.gateway,
             ..Variant::plain("", String::new())
         }
@@ -116,6 +120,7 @@ impl Variant {
             invariant: None,
             final_condition: None,
             rows: Table::new(),
+            steps: Table::new(),
             gateway: false,
             edits: Vec::new(),
             expect: Vec::new(),
@@ -187,6 +192,9 @@ impl Variant {
         }
         for (id, client) in &self.clients {
             scenario.clients.insert(id.clone(), client.clone());
+        }
+        for (name, step) in &self.steps {
+            scenario.steps.insert(name.clone(), step.clone());
         }
         for (id, label) in &self.labels {
             scenario.labels.insert(id.clone(), label.clone());

@@ -117,19 +117,14 @@ impl Playground {
         own.map(|own| (own.variant.as_str(), own.title.as_str()))
     }
 
-    /// Gives each `then` its lesson's title. Drops those that the site lacks, and returns their ids.
-    pub fn link_lessons(&mut self, lessons: &[Lesson]) -> Vec<String> {
-        let mut unknown = Vec::new();
+    /// Gives each `then` its lesson's title. Drops those that the site lacks.
+    pub fn link_lessons(&mut self, lessons: &[Lesson]) {
         for scenario in &mut self.scenarios {
-            let Some(NextLesson { id, .. }) = scenario.then.take() else { continue };
-            match lessons.iter().find(|lesson| lesson.id == id) {
-                Some(lesson) => {
-                    scenario.then = Some(NextLesson { id, title: lesson.title.clone() })
-                }
-                None => unknown.push(id),
-            }
+            scenario.then = scenario.then.take().and_then(|NextLesson { id, .. }| {
+                let lesson = lessons.iter().find(|lesson| lesson.id == id)?;
+                Some(NextLesson { id, title: lesson.title.clone() })
+            });
         }
-        unknown
     }
 
     pub(crate) fn scenario(&self, variant: &str) -> Option<&Scenario> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockscope_core::sim::EventId;
+use lockscope_core::sim::{EventId, Micros};
 use lockscope_lesson::{
     Lesson, Located, NextLesson, SourcePosition, has_only_scenarios, plain_toml, read_toml,
     top_level_keys,
@@ -33,9 +33,9 @@ struct WrittenScenario {
     tab: Option<Spanned<String>>,
     name: Option<String>,
     title: String,
-    edits: Vec<String>,
-    joins: Vec<String>,
-    starts: BTreeMap<String, String>,
+    edits: Vec<Spanned<String>>,
+    joins: Vec<Spanned<String>>,
+    starts: BTreeMap<String, Spanned<String>>,
     from: Option<Spanned<String>>,
     opening: String,
     diagram: bool,
@@ -86,9 +86,8 @@ impl Playground {
         let mut mistakes =
             Vec::from_iter(stray_keys(&text).iter().map(|(_, stray)| stray.to_string()));
         for written in &file.scenarios {
-            let started = self.outline_of(written).and_then(|outline| {
-                start(&self.lesson, &outline).map_err(|why| Mistake::at(written, why))
-            });
+            let started =
+                self.outline_of(written).and_then(|outline| start(written, &self.lesson, &outline));
             let mut playing = started.map_err(|mistake| located(&text, &mistake))?;
             let mistake = written.get_ref().stops.iter().find_map(|stop| playing.pass(stop).err());
             mistakes.extend(mistake.map(|mistake| located(&text, &mistake)));
@@ -219,9 +218,9 @@ impl WrittenScenario {
             tab,
             variant,
             title: self.title.clone(),
-            edits: self.edits.clone(),
-            joins: self.joins.clone(),
-            starts: self.starts.clone().into_iter().map(Into::into).collect(),
+            edits: self.edits.iter().map(ToString::to_string).collect(),
+            joins: self.joins.iter().map(ToString::to_string).collect(),
+            starts: self.starts.iter().map(|(id, at)| [id.clone(), at.to_string()]).collect(),
             then: self.then.clone().map(|id| NextLesson { title: id.clone(), id }),
             needs_diagram: self.diagram,
             is_puzzle: self.find_shortest,
@@ -242,13 +241,29 @@ impl WrittenScenario {
     }
 }
 
-fn start(file: &Lesson, scenario: &Scenario) -> Result<Playing, String> {
-    let mut lesson = tab::lesson_of(file, scenario.tab).ok_or("its tab is missing")?;
-    lesson.variants[0] = tab::of_scenario(&lesson, scenario).ok_or(
-        "`starts` or `joins` is wrong; expected the tab's clients, times such as \"1s\", and at most five clients in all",
-    )?;
-    let edits = own_edits(&lesson, 0);
-    Playing::new(lesson, edits)
+fn start(
+    place: &Spanned<WrittenScenario>,
+    file: &Lesson,
+    scenario: &Scenario,
+) -> Result<Playing, Mistake> {
+    let WrittenScenario { edits, joins, starts, .. } = place.get_ref();
+    let at = |text: Option<&Spanned<String>>, why: &str| Mistake {
+        place: text.map_or(place.span(), Spanned::span),
+        why: why.into(),
+    };
+    let mut lesson =
+        tab::lesson_of(file, scenario.tab).ok_or_else(|| at(None, "its tab is missing"))?;
+    let is_no_time = |time: &&Spanned<String>| Micros::parse(time.get_ref()).is_none();
+    let times = || starts.values().chain(joins);
+    lesson.variants[0] = tab::of_scenario(&lesson, scenario).ok_or_else(|| {
+        let why = "`starts` or `joins` is wrong; expected the tab's clients, times such as \"1s\", and at most five clients in all";
+        at(times().find(is_no_time).or(times().next()), why)
+    })?;
+    let own = own_edits(&lesson, 0);
+    Playing::new(lesson, own).map_err(|why| {
+        let edit = edits.iter().find(|edit| why.contains(&format!("`{edit}`")));
+        at(edit.or(times().find(is_no_time)), &why)
+    })
 }
 
 fn played(
@@ -256,7 +271,7 @@ fn played(
     file: &Lesson,
     mut scenario: Scenario,
 ) -> Result<Scenario, Mistake> {
-    let mut playing = start(file, &scenario).map_err(|why| Mistake::at(place, why))?;
+    let mut playing = start(place, file, &scenario)?;
     let (written, run) = (place.get_ref(), playing.run.clone());
     for (number, stop) in (1..).zip(&written.stops) {
         let numbered =

@@ -2,12 +2,9 @@
 
 use lockscope_lesson::Lesson;
 
-use crate::base::Base;
 use crate::files::Files;
-use crate::folder::Folder;
 use crate::outline::{Layout, Outline};
 use crate::program::Program;
-use crate::unwritten::Unwritten;
 use crate::{boot_tags, offline};
 
 /// A site with all its pages. They do not know the program yet.
@@ -16,8 +13,6 @@ pub struct Site {
     pub files: Files,
     /// The newest edition of each lesson.
     pub lessons: Vec<Lesson>,
-    /// Remarks for the author that do not stop the build.
-    pub warnings: Vec<String>,
     layout: Layout,
 }
 
@@ -27,22 +22,13 @@ impl Outline {
     /// # Errors
     /// The file of a tool names a run that it cannot show.
     pub fn write(self) -> Result<Site, String> {
-        let Outline { mut files, unwritten, lessons, warnings, layout } = self;
+        let Outline { mut files, unwritten, lessons, layout, .. } = self;
         unwritten.write_all(&mut files)?;
-        Ok(Site { files, lessons: lessons.to_vec(), warnings, layout })
+        Ok(Site { files, lessons: lessons.to_vec(), layout })
     }
 }
 
 impl Site {
-    /// Adds the pages of a folder's lessons to finished scripts and styles. The folder's course can
-    /// ask for those of `built_in` too.
-    ///
-    /// # Errors
-    /// The mistakes of a file, one to a line.
-    pub fn new(files: Files, folder: &Folder, built_in: &Folder) -> Result<Site, String> {
-        Outline::new(Base { files, unwritten: Unwritten::default() }, folder, built_in)?.write()
-    }
-
     /// Gives the site a public address, unless its course names one.
     pub fn default_address(&mut self, address: String) {
         self.layout.course.address.get_or_insert(address);

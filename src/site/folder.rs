@@ -7,6 +7,7 @@ use lockscope_lesson::{self as lesson, Draft, FileKind, input};
 use lockscope_problem::{Problem, ProblemFile};
 
 use super::files::{Files, about};
+use super::names::{self, Entry, Names};
 
 /// The maximum depth of the search for lessons.
 const DEEPEST: usize = 8;
@@ -20,15 +21,26 @@ pub const QUIZ_FILE: &str = "quiz.toml";
 
 /// The hint that is appended to a message about a missing lesson.
 pub(crate) const BUILT_IN_HINT: &str =
-    "For one of Lockscope's own lessons, write `built_in_lessons = true` in course.toml.";
+    "For Lockscope's own material, write `built_in_lessons = true` in course.toml.";
 
 /// Lesson files, with the files that arrange them.
 #[derive(Debug)]
 pub enum Folder {
     /// A folder on disk.
     Disk(PathBuf),
+    /// A folder on disk in which one file stands in for another. That is how `check` reads a single file of any name.
+    Trial(PathBuf, StandIn),
     /// The files of a bundle.
     Bundled(Files),
+}
+
+/// A file that is read in place of one with a fixed name.
+#[derive(Debug)]
+pub struct StandIn {
+    /// Its name.
+    pub name: String,
+    /// The fixed name, such as `quiz.toml`.
+    pub usual: &'static str,
 }
 
 /// The files of a folder, by their paths below it. Its own files come before those of its folders.
@@ -65,7 +77,7 @@ impl Folder {
     pub(crate) fn names(&self) -> Result<Vec<String>, String> {
         let mut names = Vec::new();
         match self {
-            Folder::Disk(path) => walk(path, "", &mut names)?,
+            Folder::Disk(path) | Folder::Trial(path, _) => walk(path, "", &mut names)?,
             Folder::Bundled(files) => names.extend(files.keys().cloned()),
         }
         names.sort_by_key(|name| (name.contains('/'), name.clone()));
@@ -75,7 +87,10 @@ impl Folder {
     /// A file's name for a message.
     pub fn shown(&self, name: &str) -> String {
         match self {
-            Folder::Disk(path) => path.join(name).display().to_string(),
+            Folder::Trial(path, file) if file.usual == name => {
+                path.join(&file.name).display().to_string()
+            }
+            Folder::Disk(path) | Folder::Trial(path, _) => path.join(name).display().to_string(),
             Folder::Bundled(_) => format!("the built-in {name}"),
         }
     }
@@ -86,7 +101,7 @@ impl Folder {
     /// The file cannot be read.
     pub fn draft(&self, name: &str) -> Result<Draft, String> {
         let draft = match self {
-            Folder::Disk(_) => lesson::draft(&self.shown(name)),
+            Folder::Disk(_) | Folder::Trial(..) => lesson::draft(&self.shown(name)),
             Folder::Bundled(files) => {
                 let bytes = files.get(name).ok_or_else(|| "there is no such file".to_owned());
                 bytes.map(|bytes| lesson::draft_of_bytes(name, bytes))
@@ -100,27 +115,25 @@ impl Folder {
     /// # Errors
     /// The folder cannot be read.
     pub fn problem_files(&self) -> Result<Vec<String>, String> {
-        Ok(self.files_among_problems()?.into_iter().filter(|name| self.is_problem(name)).collect())
-    }
-
-    fn files_among_problems(&self) -> Result<Vec<String>, String> {
-        let is_toml = |name: &String| {
-            let name = name.to_lowercase();
-            name.starts_with("problems/") && name.trim_end_matches(".txt").ends_with(".toml")
-        };
-        Ok(self.list()?.others.into_iter().filter(is_toml).collect())
+        let is_one = |name: &String| is_among_problems(name) && self.is_problem(name);
+        Ok(self.list()?.others.into_iter().filter(is_one).collect())
     }
 
     /// Whether a file is meant as a problem, even if it has mistakes. A folder may be older than
     /// problems, and have TOML files for another purpose.
     pub fn is_problem(&self, name: &str) -> bool {
+        if !is_toml(name) {
+            return false;
+        }
         let text = self.text(name).ok().flatten().unwrap_or_default();
         let has_line = |start| text.lines().any(|line| line.trim_start().starts_with(start));
         // Earlier releases ignored a file without these lines. Such a file counts as a problem only
         // if it parses, so that those folders still build.
-        self.kind(name) == FileKind::Problem
-            && (has_line("[[role") && (has_line("starter") || has_line("[scenario"))
-                || self.problem(name).is_ok())
+        let kind = self.kind(name);
+        let has_keys = has_line("[[role") && (has_line("starter") || has_line("[scenario"));
+        // A stray line at the top, such as a code fence, makes the kind unknown.
+        has_keys && matches!(kind, FileKind::Problem | FileKind::Unknown)
+            || kind == FileKind::Problem && self.problem(name).is_ok()
     }
 
     /// Detects a file's type from its content. `Unknown` if the file is missing or unreadable.
@@ -138,6 +151,38 @@ impl Folder {
             Some(why) => Err(self.blame(name, &why)),
             None => Ok(lesson::plain_toml(&self.text(name)?.unwrap_or_default())),
         }
+    }
+
+    /// Whether the folder has this file, and it is meant for the site. A folder from an earlier
+    /// release may have an unrelated file with the same name, which lacks the typical keys.
+    pub(crate) fn uses(&self, name: &str) -> Result<bool, String> {
+        let signs: &[&str] = match name {
+            _ if matches!(self, Folder::Trial(_, file) if file.usual == name) => &[""],
+            TERMS => &["meaning", "words"],
+            QUIZ_FILE => &["[template"],
+            PLAYGROUND => &["scenario"],
+            _ => &[""],
+        };
+        Ok(self.text(name)?.is_some_and(|text| signs.iter().any(|sign| text.contains(sign))))
+    }
+
+    /// Looks up the names in a file, and puts the file's name before each message.
+    pub(crate) fn check_names(
+        &self,
+        name: &str,
+        look: impl FnOnce(Entry<'_>, &mut Names<'_>),
+    ) -> Result<String, String> {
+        let text = lesson::plain_toml(&self.text(name)?.unwrap_or_default());
+        self.blame_all(name, names::check(&text, look))
+    }
+
+    /// [`Folder::blame`] for the warnings or the errors of a file.
+    pub(crate) fn blame_all(
+        &self,
+        name: &str,
+        lines: Result<String, String>,
+    ) -> Result<String, String> {
+        lines.map(|lines| self.blame(name, &lines)).map_err(|lines| self.blame(name, &lines))
     }
 
     /// Puts a file's name before each line of a message. A line may begin with `LINE:COLUMN:`.
@@ -164,30 +209,25 @@ impl Folder {
     /// All problems in the order of their numbers, without their solutions.
     ///
     /// # Errors
-    /// A file is wrong, or two have the same id.
+    /// A file is wrong.
     pub fn problems(&self) -> Result<Vec<Problem>, String> {
         Ok(self.problems_with_solutions()?.into_iter().map(|file| file.problem).collect())
     }
 
     pub(crate) fn problems_with_solutions(&self) -> Result<Vec<ProblemFile>, String> {
-        let mut problems: Vec<ProblemFile> = Vec::new();
-        for name in self.problem_files()? {
-            let read = self.problem(&name)?;
-            if problems.iter().any(|other| other.problem.id == read.problem.id) {
-                let (file, id) = (self.shown(&name), read.problem.id);
-                return Err(format!(
-                    "{file}:1:1: another problem has the id `{id}`; rename one file"
-                ));
-            }
-            problems.push(read);
-        }
+        let read = self.problem_files()?.into_iter().map(|name| self.problem(&name));
+        let mut problems = read.collect::<Result<Vec<_>, _>>()?;
         problems.sort_by_key(|file| file.problem.number.unwrap_or(u32::MAX));
         Ok(problems)
     }
 
     /// The name that a file has on disk. It may have capitals, or end in `.txt`.
     pub fn spelling(&self, name: &str) -> Option<String> {
-        let Folder::Disk(path) = self else { return None };
+        let path = match self {
+            Folder::Trial(_, file) if file.usual == name => return Some(name.into()),
+            Folder::Disk(path) | Folder::Trial(path, _) => path,
+            Folder::Bundled(_) => return None,
+        };
         let names = [name.to_owned(), format!("{name}.txt")];
         names.iter().find(|name| path.join(name).exists()).cloned().or_else(|| {
             let files =
@@ -202,7 +242,7 @@ impl Folder {
     /// The file cannot be read, or it is no text.
     pub fn text(&self, name: &str) -> Result<Option<String>, String> {
         let bytes = match self {
-            Folder::Disk(_) => {
+            Folder::Disk(_) | Folder::Trial(..) => {
                 self.spelling(name).map(|name| input::bytes(&self.shown(&name))).transpose()
             }
             Folder::Bundled(files) => Ok(files.get(name).cloned()),
@@ -211,6 +251,14 @@ impl Folder {
         let text = bytes.and_then(|bytes| bytes.map(text).transpose());
         text.map_err(|why| format!("{}: {why}", self.shown(name)))
     }
+}
+
+pub(crate) fn is_toml(name: &str) -> bool {
+    name.to_lowercase().trim_end_matches(".txt").ends_with(".toml")
+}
+
+pub(crate) fn is_among_problems(name: &str) -> bool {
+    name.to_lowercase().starts_with("problems/")
 }
 
 fn walk(folder: &Path, prefix: &str, names: &mut Vec<String>) -> Result<(), String> {

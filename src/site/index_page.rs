@@ -4,23 +4,10 @@ use lockscope_diagram::escape;
 use lockscope_playground::Play;
 
 use super::files::{Files, integrity, versioned};
-use super::folder::Folder;
 use super::style_sheet;
 use crate::pages::{self, Areas, Course};
 
-/// The file that arranges a folder's lessons.
-pub const COURSE: &str = "course.toml";
 const PAGE: &str = "index.html";
-
-/// The course of a folder of lessons. Without the file, it is the default.
-pub fn course(folder: &Folder) -> Result<Course, String> {
-    course_in(folder, COURSE)
-}
-
-pub(crate) fn course_in(folder: &Folder, name: &str) -> Result<Course, String> {
-    let text = folder.text_of_kind(name, lockscope_lesson::FileKind::Course)?;
-    Course::parse(&text).map_err(|why| folder.blame(name, &why))
-}
 
 /// Fills in the base's `index.html`, and adds the page that leads there from a wrong address.
 pub fn add(

@@ -2,64 +2,54 @@
 
 use std::sync::Arc;
 
-use lockscope_lesson::{self as lesson, Lesson, Located, NextLesson};
+use lockscope_lesson::{self as lesson, Lesson, NextLesson, Teach};
 
 use super::files::{Files, content_hash};
+use super::findings::Findings;
 use super::folder::Folder;
+use super::parallel;
 use crate::pages::first_slide::first_slide;
 use crate::pages::{self, Course};
 use crate::terms::Term;
 use crate::unwritten::Unwritten;
 
-/// Reads every edition of every lesson in the folders. A lesson in an earlier folder overrides
-/// those with the same id in later ones. The returned flag says whether that happened.
-pub fn gather(
-    folders: &[&Folder],
-    warnings: &mut Vec<String>,
-) -> Result<(Vec<Lesson>, bool), String> {
-    let (mut lessons, mut hides) = (Vec::<Lesson>::new(), false);
-    for folder in folders {
-        let mut more = read_and_warn(folder, warnings)?;
-        hides |= more
-            .extract_if(.., |lesson| lessons.iter().any(|earlier| earlier.id == lesson.id))
-            .count()
-            > 0;
-        lessons.extend(more);
-    }
-    mark_outdated(&mut lessons);
-    Ok((lessons, hides))
-}
-
-/// Puts each edition into `files`, as the JSON that the page fetches.
-pub fn pack(lessons: &mut [Lesson], course: &Course, files: &mut Files) {
-    link_course(lessons, course);
-    for lesson in lessons {
-        files.insert(format!("lessons/{}.json", lesson.stem()), lesson::pack(lesson).into());
-    }
-}
-
 /// Each edition of each lesson of a folder.
+///
+/// # Errors
+/// The mistakes of its lesson files, one to a line.
 pub fn read(folder: &Folder) -> Result<Vec<Lesson>, String> {
-    read_and_warn(folder, &mut Vec::new())
+    let mut found = Findings::default();
+    read_own(folder, &mut found);
+    let lessons = found.lessons.into_iter().map(|(_, lesson)| lesson);
+    if found.errors.is_empty() { Ok(lessons.collect()) } else { Err(found.errors.join("\n")) }
 }
 
-fn read_and_warn(folder: &Folder, warnings: &mut Vec<String>) -> Result<Vec<Lesson>, String> {
-    let mut lessons: Vec<Lesson> = Vec::new();
-    for name in folder.list()?.lessons {
-        let (file, draft) = (folder.shown(&name), folder.draft(&name)?);
-        warnings.extend(draft.surprises().iter().map(|note| format!("{file}:{note}")));
-        let lesson = draft.published().map_err(|errors| complaint(&file, &errors))?;
-        let Lesson { id, edition, .. } = &lesson;
-        if lessons.iter().any(|other| (&other.id, &other.edition) == (id, edition)) {
-            return Err(format!("{file}: another file is edition {edition} of the lesson {id}"));
+/// Adds a folder's lessons to the findings.
+pub fn read_own(folder: &Folder, found: &mut Findings) {
+    let names = found.keep(folder.list()).unwrap_or_default().lessons;
+    for (name, draft) in names.iter().zip(parallel::map(&names, |name| folder.draft(name))) {
+        // A folder may hold notes or a licence, which their author never meant as a lesson.
+        let is_prose = |text: String| !text.contains("+++") && !text.contains("[scenario");
+        let (file, before) = (folder.shown(name), found.errors.len());
+        found.add_lesson(&file, draft);
+        if let Some(error) = found.errors.get_mut(before)
+            && folder.text(name).ok().flatten().is_some_and(is_prose)
+        {
+            *error +=
+                &format!("\n{file}: if this file is no lesson, change its ending from .md to .txt");
         }
-        lessons.push(lesson);
     }
-    Ok(lessons)
+}
+
+/// Leaves the exercises without their solutions, which a visitor could otherwise download.
+pub fn remove_solutions(lesson: &mut Lesson) {
+    for task in &mut lesson.tasks {
+        (task.solution, task.hides_solution) = (Vec::new(), true);
+    }
 }
 
 /// Tells each outdated edition which one is the newest.
-fn mark_outdated(lessons: &mut [Lesson]) {
+pub fn mark_outdated(lessons: &mut [Lesson]) {
     let all: Vec<_> = lessons.iter().map(|lesson| (lesson.id.clone(), lesson.edition)).collect();
     for lesson in lessons {
         let editions = all.iter().filter(|(id, _)| *id == lesson.id).map(|(_, edition)| *edition);
@@ -68,7 +58,7 @@ fn mark_outdated(lessons: &mut [Lesson]) {
 }
 
 /// Tells every edition of a lesson which lesson follows it on the start page. Cases are outside the course.
-fn link_course(lessons: &mut [Lesson], course: &Course) {
+pub fn link_course(lessons: &mut [Lesson], course: &Course) {
     let newest = lessons.iter().filter(|lesson| lesson.newest_edition.is_none());
     let (mut cases, mut others): (Vec<_>, Vec<_>) =
         newest.partition(|lesson| lesson.report.is_some());
@@ -101,18 +91,25 @@ pub fn version(files: &Files) -> String {
     content_hash(packed(files).map(|(_, bytes)| bytes))[..8].into()
 }
 
-/// Adds each lesson's static page `lessons/ID.html`, its teacher's sheet `lessons/ID-teacher.html`,
-/// its hand-out and the picture on its card. A lesson `ID-teacher` keeps that address.
+/// Adds each lesson's JSON, which the page fetches, its static page `lessons/ID.html`, its
+/// teacher's sheet `lessons/ID-teacher.html`, its hand-out and the picture on its card. A lesson
+/// `ID-teacher` keeps that address.
 pub fn add_pages(
     lessons: Vec<Lesson>,
     course: &Course,
     terms: &Arc<[Term]>,
+    files: &mut Files,
     unwritten: &mut Unwritten,
     warnings: &mut Vec<String>,
 ) {
     let stems = Vec::from_iter(lessons.iter().map(Lesson::stem));
     for lesson in lessons.into_iter().map(Arc::new) {
         let stem = lesson.stem();
+        let mut packed = Lesson::clone(&lesson);
+        if lesson.without_teacher_sheet {
+            packed.teach = Teach::default();
+        }
+        files.insert(format!("lessons/{stem}.json"), lesson::pack(&packed).into());
         if lesson.report.is_none() && lesson.newest_edition.is_none() {
             let (path, lesson) = (pages::card_picture_file(&lesson), lesson.clone());
             let picture = course.picture_of(&lesson.id);
@@ -123,6 +120,8 @@ pub fn add_pages(
             let (path, own, terms) =
                 (pages::worksheet_file(&lesson), lesson.clone(), terms.clone());
             unwritten.add(path, move |shell| Ok(pages::worksheet_page(&own, &terms, shell)));
+        }
+        if lesson.has_teacher_sheet() {
             let (sheet, lesson) = (format!("{stem}-teacher"), lesson.clone());
             if stems.contains(&sheet) {
                 warnings.push(format!(
@@ -146,11 +145,6 @@ pub fn pages_of(lesson: &Lesson) -> [String; 3] {
     let stem = lesson.stem();
     let sheet = format!("lessons/{stem}-teacher.html");
     [format!("lessons/{stem}.html"), sheet, pages::worksheet_file(lesson)]
-}
-
-/// The errors of a lesson file, one to a line.
-pub fn complaint(file: &str, errors: &[Located]) -> String {
-    errors.iter().map(|error| format!("{file}:{error}")).collect::<Vec<_>>().join("\n")
 }
 
 #[cfg(test)]

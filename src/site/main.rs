@@ -37,7 +37,9 @@ fn outline(bundle: &str, lessons: &str) -> Result<(Outline, Compiled), String> {
     let bytes = fs::read(bundle).map_err(about(bundle.as_ref()))?;
     let compiled = Compiled::of_bundle(&bytes).ok_or(format!("{bundle} has no page."))?;
     let lessons = Folder::Disk(lessons.into());
-    Ok((Outline::new(Base::of_bundle(&bytes)?, &lessons, &lessons)?, compiled))
+    let (outline, warnings) = Outline::new(Base::of_bundle(&bytes)?, &lessons, &lessons)?;
+    warnings.iter().for_each(|warning| eprintln!("{warning}"));
+    Ok((outline, compiled))
 }
 
 /// Writes the picture of each lesson as `ID.svg`, and those of the articles.
@@ -65,7 +67,6 @@ fn site(
 ) -> Result<Files, String> {
     let (outline, compiled) = outline(bundle, lessons)?;
     let mut site = outline.write()?;
-    site.warnings.iter().for_each(|warning| eprintln!("{warning}"));
     site.files.extend(compiled.files);
     if let Some(previews) = previews {
         read_folder(previews.as_ref(), "previews/", &mut site.files)?;

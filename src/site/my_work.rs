@@ -8,9 +8,10 @@ use crate::pages::tools::program_page;
 use crate::unwritten::Unwritten;
 
 /// A lesson with the page's id keeps its address. Its workbench has the same two buttons.
-pub fn add(files: &Files, unwritten: &mut Unwritten) {
-    if !files.contains_key(&format!("lessons/{PAGE}.json")) {
-        unwritten
-            .add(format!("lessons/{PAGE}.html"), |shell| Ok(program_page(MY_WORK, ABOUT, shell)));
+pub fn add(files: &Files, unwritten: &mut Unwritten) -> Option<String> {
+    if files.contains_key(&format!("lessons/{PAGE}.json")) {
+        return Some(format!("A lesson has the id `{PAGE}`, so the site has no page “{MY_WORK}”."));
     }
+    unwritten.add(format!("lessons/{PAGE}.html"), |shell| Ok(program_page(MY_WORK, ABOUT, shell)));
+    None
 }

@@ -4,14 +4,17 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lockscope_lesson::Lesson;
+use lockscope_playground::Play;
 use lockscope_problem::Problem;
 
-use super::terms;
 use crate::article::Articles;
 use crate::base::Base;
 use crate::boot_tags::Release;
+use crate::contents::Contents;
 use crate::files::Files;
-use crate::folder::{BUILT_IN_HINT, Folder};
+use crate::findings::Findings;
+use crate::folder::{Folder, QUIZ_FILE};
+use crate::material::{self, Material};
 use crate::pages::tools::Plan;
 use crate::pages::{
     Areas, Course, SEARCH_INDEX, about_page, header, help_page, report, search_index,
@@ -22,7 +25,7 @@ use crate::scripts::{self, Imports};
 use crate::tools::{self, Tools};
 use crate::unused_files::unused_files;
 use crate::unwritten::Unwritten;
-use crate::{homework, index_page, lessons, my_work, playground, problems};
+use crate::{homework, index_page, lessons, my_work, playground, problems, references, terms};
 
 /// A site before any run has been simulated.
 pub struct Outline {
@@ -30,8 +33,8 @@ pub struct Outline {
     pub(crate) unwritten: Unwritten,
     /// The newest edition of each lesson.
     pub lessons: Arc<[Lesson]>,
-    /// Remarks for the author that do not stop the build.
-    pub warnings: Vec<String>,
+    /// What the names in the folder's files can refer to.
+    pub contents: Arc<Contents>,
     pub(crate) layout: Layout,
 }
 
@@ -51,81 +54,93 @@ pub(crate) struct Layout {
 }
 
 impl Outline {
-    /// Adds a folder's lessons to a base. The folder's course can ask for those of `built_in` too.
-    ///
-    /// # Errors
-    /// The mistakes of a file, one to a line.
-    pub fn new(base: Base, folder: &Folder, built_in: &Folder) -> Result<Outline, String> {
+    /// Reads every file of a folder, looks up the names in them, and adds the result to a base.
+    /// The folder's course can ask for the lessons of `built_in` too. `None` if `found` has errors.
+    pub fn read(
+        base: Base,
+        folder: &Folder,
+        built_in: &Folder,
+        found: &mut Findings,
+    ) -> Option<Outline> {
         let Base { mut files, mut unwritten } = base;
-        let mut course = index_page::course(folder)?;
-        let folders = if course.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
-        let mut warnings = unused_files(folder);
-        let (mut editions, hides) = lessons::gather(&folders, &mut warnings)?;
-        let newest = |editions: &[Lesson]| {
-            let newest = editions.iter().filter(|lesson| lesson.newest_edition.is_none());
-            newest.cloned().collect::<Arc<[Lesson]>>()
-        };
-        if course.built_in_lessons {
-            course.borrow_groups(index_page::course(built_in)?, &newest(&editions));
-            course.borrow_challenges(index_page::course(built_in)?, &lessons::read(folder)?);
-        }
-        lessons::pack(&mut editions, &course, &mut files);
-        let lessons = newest(&editions);
-        let translated = match course.language {
-            Some(_) => lessons::read(folder)?.iter().flat_map(lessons::pages_of).collect(),
-            None => BTreeSet::new(),
-        };
-        let terms = terms::add(folder, built_in, &mut files)?.into();
-        lessons::add_pages(editions, &course, &terms, &mut unwritten, &mut warnings);
-        let problem_files =
-            problems::add(&folders, &lessons, &mut files, &mut unwritten, &mut warnings)?;
-        let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));
-        let tools = tools::add(
-            &folders,
-            &lessons,
-            hides,
-            &problems,
-            &mut files,
-            &mut unwritten,
-            &mut warnings,
-        )?;
-        let articles = Articles::read(&folders, built_in, &lessons)?.map(Arc::new);
-        articles.iter().try_for_each(|all| all.add_pages(&mut files, &mut unwritten))?;
-        let play = playground::add(&folders, built_in, &lessons, &mut files, &mut warnings)?;
-        warnings.extend(unknown_in_course(folder, &course, &lessons, &tools));
-        warnings.extend(homework::add(&problem_files, &lessons, &mut files, &mut unwritten));
+        found.warnings.extend(unused_files(folder));
+        let own_terms = found.keep(terms::read(folder));
+        let own_play = playground::read_own(folder, built_in, found);
+        found.keep(Bank::check_shape(folder));
+        let Material { folders, mut course, editions, lessons, problems: mut problem_files } =
+            Material::read(folder, built_in, found)?;
 
-        let quiz = Bank::read(&folders, &lessons, &mut warnings)?;
-        quiz.add_page(&mut files, &mut unwritten);
-        let (quizzed, asking) = (quiz.lessons(), lessons.clone());
-        unwritten.add(ANSWER_KEY, move |_| Ok(answer_key(&quiz, &asking)));
-        let plan = Plan::of(&course, &lessons, &tools.all, articles.is_some(), !quizzed.is_empty())
-            .with_problem(&problems);
+        let terms = found.keep(terms::add(own_terms?, built_in, &mut files))?.into();
+        let warnings = &mut found.warnings;
+        lessons::add_pages(editions.clone(), &course, &terms, &mut files, &mut unwritten, warnings);
+        problems::add(&mut problem_files, &lessons, &mut files, &mut unwritten, warnings);
+        let problems = Vec::from_iter(problem_files.iter().map(|file| file.problem.clone()));
+        warnings.extend(homework::add(&problem_files, &lessons, &mut files, &mut unwritten));
+        warnings.extend(my_work::add(&files, &mut unwritten));
+        let articles = Articles::read(&folders, built_in, &lessons, warnings);
+        let articles = found.keep(articles)?.map(Arc::new);
+        let tools = tools::add(&folders, &lessons, &mut files, &mut unwritten, found);
+        let tools = found.keep(tools)?;
+        found
+            .keep(articles.iter().try_for_each(|all| all.add_pages(&mut files, &mut unwritten)))?;
+        let play =
+            found.keep(playground::add(own_play, &folders, built_in, &lessons, &mut files))?;
+        let quizzed = add_quiz(&folders, &lessons, &mut files, &mut unwritten, found);
+        unwritten.add(header::HELP, help_page);
+        unwritten.add(report::ABOUT, |shell| Ok(about_page(shell)));
+
+        let of_articles = articles.iter().flat_map(|articles| &articles.scenarios);
+        let earlier = editions.iter().filter(|lesson| lesson.newest_edition.is_some());
+        let tool_pages = tools.all.iter().map(|tool| tool.page().into());
+        let contents = Arc::new(Contents {
+            lessons: lessons.to_vec(),
+            others: earlier.chain(&tools.designs).chain(of_articles).cloned().collect(),
+            problems: problems.iter().map(|problem| problem.id.clone()).collect(),
+            paths: course.path_ids(),
+            pages: files.keys().chain(unwritten.paths()).cloned().chain(tool_pages).collect(),
+            anchors: articles.iter().flat_map(|articles| articles.anchors()).collect(),
+            built_in: material::built_in_names(built_in),
+        });
+        references::check(folder, &contents, found);
+        if !found.errors.is_empty() {
+            return None;
+        }
+        course.keep_links(|address| contents.has_page(address));
+        let plan = Plan::of(&course, &contents);
         tools.add_interview_page(plan, &mut unwritten);
-        my_work::add(&files, &mut unwritten);
 
         scripts::list_lessons(&lessons::stems(&files), &mut files);
         let imports = scripts::version_imports(&mut files);
         // The borrowed causes may name cases that this site lacks, which deserves no warning.
-        course.borrow_finding_aids(index_page::course(built_in)?);
-        let texts = articles.as_ref().map_or(&[][..], |articles| &articles.all);
-        let (room, has_quiz) = (tools.interview(), !quizzed.is_empty());
-        let index = search_index(&course, &lessons, &tools.all, room, texts, has_quiz);
-        files.insert(SEARCH_INDEX.into(), index.into());
-        unwritten.add(header::HELP, help_page);
-        unwritten.add(report::ABOUT, |shell| Ok(about_page(shell)));
-        let areas = Areas {
-            lessons: &lessons,
-            tools: &tools.all,
-            problems: &problems,
-            has_article: articles.is_some(),
-            has_challenges: !course.challenges_among(&lessons).is_empty(),
-        };
-        index_page::add(&course, &areas, play.as_ref(), &mut files)?;
-        let playground = play.map(|play| play.state.show().run.compiled.scenario.system.clone());
+        course.borrow_finding_aids(found.keep(material::course(built_in))?);
+        let own = found.lessons.iter().filter(|_| course.language.is_some());
+        let translated = own.flat_map(|(_, lesson)| lessons::pages_of(lesson)).collect();
+        let playground =
+            play.as_ref().map(|play| play.state.show().run.compiled.scenario.system.clone());
         let layout =
             Layout { course, translated, tools, articles, problems, quizzed, playground, imports };
-        Ok(Outline { files, unwritten, lessons, warnings, layout })
+        found.keep(layout.add_start_page(&lessons, play.as_ref(), &mut files))?;
+        Some(Outline { files, unwritten, lessons, contents, layout })
+    }
+
+    /// Like [`Outline::read`], but returns only the warnings.
+    ///
+    /// # Errors
+    /// The mistakes of the folder, one to a line.
+    pub fn new(
+        base: Base,
+        folder: &Folder,
+        built_in: &Folder,
+    ) -> Result<(Outline, Vec<String>), String> {
+        let mut found = Findings::default();
+        let outline = Outline::read(base, folder, built_in, &mut found);
+        Ok((outline.ok_or_else(|| found.errors.join("\n"))?, found.warnings))
+    }
+
+    /// Whether the course says that the site has the teacher's sheets, and does not just leave it
+    /// to the default.
+    pub fn asks_for_teacher_sheets(&self) -> bool {
+        self.layout.course.teacher_sheets == Some(true)
     }
 
     /// The site's articles, if it has them.
@@ -134,33 +149,49 @@ impl Outline {
     }
 }
 
-/// One warning for each lesson or tool that the course refers to but the site does not have.
-fn unknown_in_course(
-    folder: &Folder,
-    course: &Course,
-    lessons: &[Lesson],
-    tools: &Tools,
-) -> Vec<String> {
-    let place = folder.shown(index_page::COURSE);
-    let hint = if course.built_in_lessons { String::new() } else { format!(" {BUILT_IN_HINT}") };
-    let unknown =
-        |id| format!("{place}: there is no lesson `{id}`, so the page leaves it out.{hint}");
-    let missing = course.missing_tools(&tools.all).map(|tool| {
-        format!("{place}: this site has no {}, so `then` leads to the start page.", tool.page())
-    });
-    let without_task = course.challenges_without_task(lessons).map(|own| {
-        format!("{place}: `{}` has no exercise of the level `{}`, so the page leaves the challenge out.", own.lesson, own.level)
-    });
-    course
-        .unknown_lessons(lessons)
-        .into_iter()
-        .map(unknown)
-        .chain(missing)
-        .chain(without_task)
-        .collect()
+/// Adds the quiz and the key to all answers. Returns the lessons that the quiz asks about.
+fn add_quiz(
+    folders: &[&Folder],
+    lessons: &Arc<[Lesson]>,
+    files: &mut Files,
+    unwritten: &mut Unwritten,
+    found: &mut Findings,
+) -> BTreeSet<String> {
+    let quiz = Bank::read(folders, lessons, &mut found.warnings);
+    let Some(quiz) = found.keep(quiz) else { return BTreeSet::new() };
+    if folders[0].uses(QUIZ_FILE) == Ok(true) {
+        found.tested.extend(quiz.summary(&folders[0].shown(QUIZ_FILE)));
+        found.passed += quiz.sizes().iter().sum::<usize>();
+    }
+    quiz.add_page(files, unwritten);
+    let (quizzed, lessons) = (quiz.lessons(), lessons.clone());
+    unwritten.add(ANSWER_KEY, move |_| Ok(answer_key(&quiz, &lessons)));
+    quizzed
 }
 
 impl Layout {
+    /// Adds the start page and the search's index.
+    fn add_start_page(
+        &self,
+        lessons: &[Lesson],
+        play: Option<&Play>,
+        files: &mut Files,
+    ) -> Result<(), String> {
+        let Layout { course, tools, articles, problems, quizzed, .. } = self;
+        let texts = articles.as_ref().map_or(&[][..], |articles| &articles.all);
+        let (room, has_quiz) = (tools.interview(), !quizzed.is_empty());
+        let index = search_index(course, lessons, &tools.all, room, texts, has_quiz);
+        files.insert(SEARCH_INDEX.into(), index.into());
+        let areas = Areas {
+            lessons,
+            tools: &tools.all,
+            problems,
+            has_article: articles.is_some(),
+            has_challenges: !course.challenges_among(lessons).is_empty(),
+        };
+        index_page::add(course, &areas, play, files)
+    }
+
     pub fn release<'r>(
         &'r self,
         lessons: &'r [Lesson],

@@ -6,8 +6,8 @@ use lockscope_lesson::{FileKind, Lesson, Variant, has_only_scenarios};
 use lockscope_playground::{Mode, Play, Playground, check};
 
 use super::files::Files;
-use super::folder::{BUILT_IN_HINT, Folder, PLAYGROUND};
-use super::lessons::complaint;
+use super::findings::{Findings, complaint};
+use super::folder::{Folder, PLAYGROUND};
 use super::puzzles;
 
 /// The packed scenario, which the program fetches.
@@ -15,34 +15,31 @@ pub const PACKED: &str = "playground.json";
 /// The first edition to which authors could add scenarios.
 const OLDEST_FALLBACK: u32 = 3;
 
+/// Plays an author's playground, and adds the result to the findings.
+pub fn read_own(folder: &Folder, built_in: &Folder, found: &mut Findings) -> Option<Playground> {
+    let mut warnings = Vec::new();
+    let playground = found.keep(read(folder, built_in, &mut warnings))??;
+    let but = if warnings.is_empty() { "" } else { ", but see the warnings above" };
+    let file = folder.shown(PLAYGROUND);
+    found.tested.push(format!("{file}: every scenario passed, with its assertions{but}"));
+    found.warnings.append(&mut warnings);
+    Some(playground)
+}
+
 /// Reads a folder's playground, and plays its guided rounds and scenarios. `None` if it has none.
 /// A file with only scenarios adds to the playground of `built_in`.
 ///
 /// # Errors
 /// The mistakes of the file, one to a line.
-pub fn read(
+fn read(
     folder: &Folder,
     built_in: &Folder,
     warnings: &mut Vec<String>,
 ) -> Result<Option<Playground>, String> {
-    match folder.text(PLAYGROUND)? {
-        Some(text) if is_meant(&text) => {
-            read_file(folder, PLAYGROUND, built_in, warnings).map(Some)
-        }
-        _ => Ok(None),
+    let name = PLAYGROUND;
+    if !folder.uses(name)? {
+        return Ok(None);
     }
-}
-
-/// Like [`read`], for a playground's file of any name.
-///
-/// # Errors
-/// The mistakes of the file, one to a line.
-pub fn read_file(
-    folder: &Folder,
-    name: &str,
-    built_in: &Folder,
-    warnings: &mut Vec<String>,
-) -> Result<Playground, String> {
     // A playground with tabs may be in any form that a lesson can have.
     let kinds = [FileKind::Playground, FileKind::Scenario, FileKind::Lesson];
     if let Some(why) = folder.kind(name).refusal(&kinds, FileKind::Playground.noun()) {
@@ -58,7 +55,7 @@ pub fn read_file(
     };
     let unsolvable = puzzles::warnings(&file.lesson, &folder.text(name)?.unwrap_or_default());
     warnings.extend(unsolvable.iter().flatten().map(|warning| folder.blame(name, warning)));
-    Ok(file)
+    Ok(Some(file))
 }
 
 /// Adds an author's scenarios to the built-in playground. Scenarios that were written for earlier
@@ -184,33 +181,21 @@ fn add_earlier(
     Ok(())
 }
 
-/// Whether a file looks like a playground. A folder from an earlier release may have an unrelated
-/// file with the same name.
-pub(crate) fn is_meant(text: &str) -> bool {
-    text.contains("scenario")
-}
-
-/// Packs the playground of the first folder that has one. Returns its first moment.
+/// Packs the author's `own` playground, or else the built-in one if it is among the site's
+/// `folders`. Returns its first moment.
 pub fn add(
+    own: Option<Playground>,
     folders: &[&Folder],
     built_in: &Folder,
     lessons: &[Lesson],
     files: &mut Files,
-    warnings: &mut Vec<String>,
 ) -> Result<Option<Play>, String> {
-    let found = folders
-        .iter()
-        .find_map(|folder| Some((folder, read(folder, built_in, warnings).transpose()?)));
-    let Some((folder, file)) = found else { return Ok(None) };
-    let mut file = file?;
-    let text = folder.text(PLAYGROUND)?.unwrap_or_default();
-    // A built-in scenario may lead to a lesson that this site lacks, which deserves no warning.
-    for id in file.link_lessons(lessons).iter().filter(|id| text.contains(*id)) {
-        warnings.push(format!(
-            "{}: there is no lesson `{id}`, so no scenario leads to it. {BUILT_IN_HINT}",
-            folder.shown(PLAYGROUND)
-        ));
-    }
+    let (folder, file) = match (own, folders) {
+        (None, [_, other]) => (*other, read(other, built_in, &mut Vec::new())?),
+        (own, _) => (folders[0], own),
+    };
+    let Some(mut file) = file else { return Ok(None) };
+    file.link_lessons(lessons);
     file.compare_tabs();
     let file = Rc::new(file);
     add_earlier(folder, built_in, file.lesson.edition, files)?;

@@ -1,29 +1,44 @@
-//! Adds a page for each problem. Its solutions stay off the site.
+//! Reads the problems, and adds a page for each. Their solutions stay off the site.
 
 use lockscope_lesson::{Lesson, NextLesson};
 use lockscope_problem::{Problem, ProblemFile};
 use lockscope_state::problem::{PackedProblem, page_id};
 
 use crate::files::Files;
-use crate::folder::Folder;
+use crate::findings::Findings;
+use crate::folder::{Folder, is_among_problems};
 use crate::pages::tools::program_page;
 use crate::unwritten::Unwritten;
 
-/// A problem of an earlier folder hides those with its id in later ones. A lesson with the id of a
-/// problem's page keeps that address.
+/// Adds a folder's problems to the findings, and returns those in `problems/`, which the site gets.
+pub fn read_own(folder: &Folder, found: &mut Findings) -> Vec<ProblemFile> {
+    let mut problems: Vec<ProblemFile> = Vec::new();
+    let names = folder.list().unwrap_or_default().others;
+    for name in names.iter().filter(|name| folder.is_problem(name)) {
+        let Some(read) = found.keep(folder.problem(name)) else { continue };
+        let (file, id) = (folder.shown(name), &read.problem.id);
+        if is_among_problems(name) {
+            if problems.iter().any(|other| other.problem.id == *id) {
+                found.errors.push(format!(
+                    "{file}:1:1: another problem has the id `{id}`; rename one file"
+                ));
+            }
+            problems.push(read.clone());
+        }
+        found.problems.push((file, read));
+    }
+    problems.sort_by_key(|file| file.problem.number.unwrap_or(u32::MAX));
+    problems
+}
+
+/// A lesson with the id of a problem's page keeps that address, and the problem is removed.
 pub fn add(
-    folders: &[&Folder],
+    problems: &mut Vec<ProblemFile>,
     lessons: &[Lesson],
     files: &mut Files,
     unwritten: &mut Unwritten,
     warnings: &mut Vec<String>,
-) -> Result<Vec<ProblemFile>, String> {
-    let mut problems: Vec<ProblemFile> = Vec::new();
-    for folder in folders {
-        let mut more = folder.problems_with_solutions()?;
-        more.retain(|file| problems.iter().all(|earlier| earlier.problem.id != file.problem.id));
-        problems.append(&mut more);
-    }
+) {
     let is_taken = |file: &mut ProblemFile| {
         lessons.iter().any(|lesson| lesson.id == page_id(&file.problem.id))
     };
@@ -44,5 +59,4 @@ pub fn add(
             Ok(program_page(&title, &story.replace('`', ""), shell))
         });
     }
-    Ok(problems)
 }

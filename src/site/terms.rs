@@ -53,41 +53,34 @@ impl Term {
 /// The terms of a folder.
 ///
 /// # Errors
-/// The first mistake of its file.
+/// The mistakes of its file.
 pub fn read(folder: &Folder) -> Result<Vec<Term>, String> {
-    match folder.text(TERMS)? {
-        Some(text) if is_meant(&text) => read_file(folder, TERMS),
-        _ => Ok(Vec::new()),
+    if !folder.uses(TERMS)? {
+        return Ok(Vec::new());
     }
-}
-
-/// Whether a file looks like a list of terms. A folder from an earlier release may have an
-/// unrelated file with the same name.
-pub(crate) fn is_meant(text: &str) -> bool {
-    text.contains("meaning") || text.contains("words")
-}
-
-pub(crate) fn read_file(folder: &Folder, name: &str) -> Result<Vec<Term>, String> {
-    let (text, place) = (folder.text_of_kind(name, FileKind::Terms)?, folder.shown(name));
-    let File { terms } = read_toml(&text).map_err(|why| format!("{place}:{why}"))?;
-    for (number, Term { words, meaning, systems }) in (1..).zip(&terms) {
-        if words.is_empty() || words.iter().chain([meaning]).any(|text| text.trim().is_empty()) {
-            return Err(format!(
-                "{place}: term {number} has an empty text; expected `words` and a `meaning`"
-            ));
+    let text = folder.text_of_kind(TERMS, FileKind::Terms)?;
+    let File { terms } = read_toml(&text).map_err(|why| folder.blame(TERMS, &why.to_string()))?;
+    folder.check_names(TERMS, |top, names| {
+        for term in top.all("terms") {
+            let is_blank = term.all("words meaning").iter().any(|one| one.text.trim().is_empty());
+            if is_blank || term.get("words").is_none() {
+                names.wrong(term, "this term has an empty text; expected `words` and a `meaning`");
+            }
         }
-        if let Some(name) = systems.iter().find(|name| Registry::standard().find(name).is_none()) {
-            return Err(format!(
-                "{place}: term {number} has the unknown system `{name}`; expected a lesson's `system`"
-            ));
+        let systems = Vec::from_iter(Registry::standard().iter().map(|system| system.name()));
+        for system in top.all("terms.systems") {
+            names.find(system, "system", &systems, |name| name);
         }
-    }
+    })?;
     Ok(terms)
 }
 
-/// Writes the terms into their script. The folder's own come first, and so win.
-pub fn add(folder: &Folder, built_in: &Folder, files: &mut Files) -> Result<Vec<Term>, String> {
-    let mut terms = read(folder)?;
+/// Writes the terms into their script. The author's `terms` come first, and so win.
+pub fn add(
+    mut terms: Vec<Term>,
+    built_in: &Folder,
+    files: &mut Files,
+) -> Result<Vec<Term>, String> {
     for term in read(built_in)? {
         if !terms.iter().any(|known| known.words == term.words && known.systems == term.systems) {
             terms.push(term);

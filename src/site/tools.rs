@@ -5,17 +5,16 @@ use std::sync::Arc;
 
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_lesson::{self as lesson, FileKind, Lesson};
-use lockscope_problem::Problem;
 
 use super::files::Files;
+use super::findings::{Findings, complaint};
 use super::folder::Folder;
-use super::lessons::{complaint, gather};
-use crate::index_page::course;
+use crate::pages::Tool;
 use crate::pages::tools::{self, Advisor, CHEAT_SHEET, Interview, MODEL_ANSWERS, Plan};
-use crate::pages::{Shell, Tool};
 use crate::unwritten::Unwritten;
 
 const ADVISOR: &str = "advisor.toml";
+pub const INTERVIEW: &str = "interview.toml";
 const DESIGNS: &str = "designs/";
 
 /// The tools that a site has.
@@ -41,51 +40,37 @@ impl Tools {
     pub fn add_interview_page(&self, plan: Plan, unwritten: &mut Unwritten) {
         let Some(room) = self.room.clone() else { return };
         unwritten.add(Tool::Interview.page(), move |shell| {
-            room.blamed(tools::room_with_plan(&room.content, &plan, &room.lessons, shell))
+            room.blamed(tools::interview_page(&room.content, &plan, &room.lessons, shell))
         });
     }
 }
 
-/// Adds the tools' pages, except for the interview room's. `hides` says whether an author's lesson
-/// overrides a built-in one.
+/// Adds the tools' pages, except for the interview room's.
 pub fn add(
     folders: &[&Folder],
-    lessons: &Arc<[Lesson]>,
-    mut hides: bool,
-    problems: &[Problem],
+    lessons: &[Lesson],
     files: &mut Files,
     unwritten: &mut Unwritten,
-    warnings: &mut Vec<String>,
+    found: &mut Findings,
 ) -> Result<Tools, String> {
     let mut all = Vec::new();
     let mut designs = designs(folders)?;
-    hides |= designs
-        .extract_if(.., |design| lessons.iter().any(|lesson| lesson.id == design.id))
-        .count()
-        > 0;
+    let hidden = designs.extract_if(.., |design| lessons.iter().any(|one| one.id == design.id));
+    found.warnings.extend(hidden.map(|Lesson { id, .. }| {
+        format!("A lesson has the id `{id}`, so the site leaves out the advisor's scenario with that id.")
+    }));
     for design in &designs {
         add_scenario(design.clone(), files, unwritten)?;
     }
     let lessons: &Arc<[Lesson]> = &lessons.iter().chain(&designs).cloned().collect();
-    // Only writing a page shows whether its runs exist. That takes seconds, so it usually waits.
-    let trial = Shell { style: "", icon: "", home: "" };
-    let advisor = ToolFile::read(folders, ADVISOR, lessons, warnings, |text, lessons| {
-        let advisor = Advisor::parse(text, lessons)?;
-        hides.then(|| tools::advisor_page(&advisor, lessons, &trial)).transpose()?;
-        Ok(advisor)
-    })?;
+    let advisor = ToolFile::read(folders, ADVISOR, lessons, found, Advisor::parse);
     if let Some(file) = advisor.clone() {
         all.push(Tool::Advisor);
         unwritten.add(Tool::Advisor.page(), move |shell| {
             file.blamed(tools::advisor_page(&file.content, &file.lessons, shell))
         });
     }
-    let room = ToolFile::read(folders, "interview.toml", lessons, warnings, |text, lessons| {
-        let room = Interview::parse(text, lessons)?.with_problems(problems)?;
-        hides.then(|| tools::interview_page(&room, lessons, &trial)).transpose()?;
-        hides.then(|| tools::cheat_sheet(&room, None, lessons, &trial)).transpose()?;
-        Ok(room)
-    })?;
+    let room = ToolFile::read(folders, INTERVIEW, lessons, found, Interview::parse);
     if let Some(file) = room.clone() {
         all.push(Tool::Interview);
         let answers = file.clone();
@@ -106,26 +91,6 @@ pub fn add(
     Ok(Tools { all, room, sandbox, designs })
 }
 
-/// Checks a folder's interview questions or its advisor's file against its lessons.
-pub fn check_file(
-    kind: FileKind,
-    folder: &Folder,
-    name: &str,
-    built_in: &Folder,
-) -> Result<(), String> {
-    let text = folder.text_of_kind(name, kind)?;
-    let folders =
-        if course(folder)?.built_in_lessons { vec![folder, built_in] } else { vec![folder] };
-    let lessons = [gather(&folders, &mut Vec::new())?.0, designs(&folders)?].concat();
-    let lessons =
-        Vec::from_iter(lessons.into_iter().filter(|lesson| lesson.newest_edition.is_none()));
-    let parsed = match kind {
-        FileKind::Advisor => Advisor::parse(&text, &lessons).map(drop),
-        _ => Interview::parse(&text, &lessons).map(drop),
-    };
-    parsed.map_err(|why| folder.blame(name, &why))
-}
-
 /// Adds the page that opens a scenario without a story.
 pub fn add_scenario(
     scenario: Lesson,
@@ -143,11 +108,10 @@ pub fn add_scenario(
     Ok(())
 }
 
-/// The first folder that has this file, and the file's text.
-fn find<'f>(folders: &[&'f Folder], name: &str) -> Result<Option<(&'f Folder, String)>, String> {
-    let text =
-        |folder: &&'f Folder| Some(folder.text(name).transpose()?.map(|text| (*folder, text)));
-    folders.iter().find_map(text).transpose()
+/// The first folder that has this file.
+fn find<'f>(folders: &[&'f Folder], name: &str) -> Result<Option<&'f Folder>, String> {
+    let has_it = |folder: &&'f Folder| Some(folder.text(name).transpose()?.map(|_| *folder));
+    folders.iter().find_map(has_it).transpose()
 }
 
 /// A tool's parsed file, with the lessons that it refers to.
@@ -158,30 +122,31 @@ struct ToolFile<T> {
 }
 
 impl<T> ToolFile<T> {
-    /// `None` if no folder has the file. A built-in tool may need a lesson or problem that one of
-    /// the author's hides. The author cannot mend that tool, so the site does without it.
+    /// `None` if no folder has the file, or if it has mistakes. A built-in tool may need a lesson
+    /// that one of the author's hides. The author cannot fix that tool, so the site does without it.
     fn read(
         folders: &[&Folder],
         name: &str,
         lessons: &Arc<[Lesson]>,
-        warnings: &mut Vec<String>,
+        found: &mut Findings,
         parse: impl Fn(&str, &[Lesson]) -> Result<T, String>,
-    ) -> Result<Option<Arc<ToolFile<T>>>, String> {
-        let Some((folder, _)) = find(folders, name)? else { return Ok(None) };
+    ) -> Option<Arc<ToolFile<T>>> {
+        let folder = found.keep(find(folders, name))??;
         let kind = FileKind::named(name).unwrap_or(FileKind::Unknown);
-        let (text, place) = (folder.text_of_kind(name, kind)?, folder.shown(name));
+        let (text, place) = (found.keep(folder.text_of_kind(name, kind))?, folder.shown(name));
         match parse(&text, lessons) {
             Ok(content) => {
-                Ok(Some(Arc::new(ToolFile { place, content, lessons: lessons.clone() })))
+                return Some(Arc::new(ToolFile { place, content, lessons: lessons.clone() }));
             }
-            Err(why) if std::ptr::eq(folder, folders[0]) => Err(folder.blame(name, &why)),
-            Err(why) => {
-                warnings.push(format!(
-                    "The site leaves out {place}, because one of your ids hides what it needs: {why}"
-                ));
-                Ok(None)
+            Err(why) if std::ptr::eq(folder, folders[0]) => {
+                found.errors.push(folder.blame(name, &why))
             }
+            Err(why) => found.warnings.push(format!(
+                "The site leaves out {place}, because one of your ids hides what it needs: {}",
+                why.lines().next().unwrap_or_default()
+            )),
         }
+        None
     }
 
     /// Puts the file's name before an error.
@@ -192,7 +157,7 @@ impl<T> ToolFile<T> {
 
 fn sandbox(folders: &[&Folder]) -> Result<Option<Lesson>, String> {
     let name = "sandbox.toml";
-    let Some((folder, _)) = find(folders, name)? else { return Ok(None) };
+    let Some(folder) = find(folders, name)? else { return Ok(None) };
     let mut sandbox = scenario(folder, name)?;
     sandbox.id = SANDBOX.into();
     Ok(Some(sandbox))

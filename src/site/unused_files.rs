@@ -1,24 +1,38 @@
-//! Finds TOML files that the build ignores although their author probably meant them to be used.
-//! They cause warnings and not errors, because earlier releases accepted such folders.
+//! Finds the files that a site does not use. They cause warnings and not errors, because an author
+//! may keep other things in the folder.
 
 use lockscope_lesson::{FileKind, plain_toml, top_level_keys};
 
-use super::folder::Folder;
-use super::{playground, quiz, terms};
+use super::folder::{Folder, is_toml};
 
-/// One warning per ignored file, saying where the file belongs or what it is missing.
+/// The folders and files that a site reads, or that a clone has, beside those with a [`FileKind`].
+const KNOWN: [&str; 4] = ["designs/", "earlier/", "article/", "sandbox.toml"];
+
+/// A warning for each file that seems meant for the site, and one for all other unused files.
 pub fn unused_files(folder: &Folder) -> Vec<String> {
-    let is_toml = |name: &String| name.to_lowercase().trim_end_matches(".txt").ends_with(".toml");
-    let names = folder.names().unwrap_or_default().into_iter().filter(is_toml);
-    let warning =
-        |name: String| {
-            let why = why_unused(folder, &name)?;
-            Some(folder.blame(
-                &name,
-                &format!("{}. The site leaves the file out.", why.trim_end_matches('.')),
-            ))
-        };
-    names.filter_map(warning).collect()
+    let (names, mut warnings) = (folder.names().unwrap_or_default(), Vec::new());
+    let mut others = folder.list().unwrap_or_default().others;
+    for name in names.iter().filter(|name| is_toml(name)) {
+        let why = why_unused(folder, name);
+        if why.is_some() || FileKind::named(name).is_some() || folder.is_problem(name) {
+            others.retain(|other| other != name);
+        }
+        let warning =
+            |why: String| format!("{}. The site leaves the file out.", why.trim_end_matches('.'));
+        warnings.extend(why.map(|why| folder.blame(name, &warning(why))));
+    }
+    let built_sites = names.iter().filter_map(|name| name.strip_suffix("service-worker.js"));
+    let known = Vec::from_iter(built_sites.chain(KNOWN));
+    others.retain(|name| !known.iter().any(|start| name.starts_with(start)));
+    if let [first, more @ ..] = &others[..] {
+        let more =
+            if more.is_empty() { String::new() } else { format!(" and {} more", more.len()) };
+        warnings.push(format!(
+            "{}{more}: skipped because lesson files end in .md",
+            folder.shown(first)
+        ));
+    }
+    warnings
 }
 
 /// Why the build ignores this file. `None` if the file is used or does not seem meant for the site.
@@ -26,6 +40,8 @@ fn why_unused(folder: &Folder, name: &str) -> Option<String> {
     let path = name.to_lowercase();
     let (kind, named) = (folder.kind(name), FileKind::named(name));
     let place = named.filter(|named| named.file_name() == Some(path.trim_end_matches(".txt")));
+    let usual = place.and_then(FileKind::file_name).unwrap_or_default();
+    let read = folder.spelling(usual).unwrap_or_else(|| name.into());
     let text = folder.text(name).ok()??;
     let (expected, table) = match place {
         _ if path.starts_with("problems/") => {
@@ -38,11 +54,13 @@ fn why_unused(folder: &Folder, name: &str) -> Option<String> {
         None if kind == FileKind::Problem || kind.file_name().is_some() => {
             return Some(format!("this file has {}. {}", kind.noun(), kind.place()));
         }
-        Some(FileKind::Terms) if !terms::is_meant(&text) => (FileKind::Terms, "terms"),
-        Some(FileKind::Quiz) if !quiz::is_meant(&text) => (FileKind::Quiz, "templates"),
-        Some(FileKind::Playground) if !playground::is_meant(&text) => {
-            (FileKind::Playground, "scenarios")
+        Some(_) if read != name => {
+            return Some(format!("`{read}` is read in its place; keep only one of the two"));
         }
+        Some(_) if folder.uses(usual) != Ok(false) => return None,
+        Some(FileKind::Terms) => (FileKind::Terms, "terms"),
+        Some(FileKind::Quiz) => (FileKind::Quiz, "templates"),
+        Some(FileKind::Playground) => (FileKind::Playground, "scenarios"),
         _ => return None,
     };
     kind.refusal(&[expected, FileKind::Empty], expected.noun()).or_else(|| {

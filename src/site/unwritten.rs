@@ -22,6 +22,11 @@ impl Unwritten {
         self.0.insert(path.into(), Box::new(write));
     }
 
+    /// The paths of all pages.
+    pub fn paths(&self) -> impl Iterator<Item = &String> {
+        self.0.keys()
+    }
+
     /// Writes one page, or returns `None` if there is no such page. `files` has the style sheet and the icon.
     pub fn write(&self, path: &str, files: &Files) -> Option<Result<String, String>> {
         self.0.get(path).map(|write| in_shell(path, write, files))

@@ -28,7 +28,9 @@ fn sources() -> Files {
 
 fn article(files: Files) -> Articles {
     let folder = Folder::Bundled(files);
-    Articles::read(&[&folder], &folder, &lessons()).unwrap().expect("its lessons exist")
+    Articles::read(&[&folder], &folder, &lessons(), &mut Vec::new())
+        .unwrap()
+        .expect("its lessons exist")
 }
 
 #[test]
@@ -170,7 +172,7 @@ fn only_a_site_with_the_built_in_lessons_has_the_article() {
     let built_in = Folder::Bundled(sources());
     let own = Folder::Bundled(Files::from([("article/text.toml".into(), "title = 'Mine'".into())]));
     let has_article = |folders: &[&Folder], lessons: &[_]| {
-        Articles::read(folders, &built_in, lessons).unwrap().is_some()
+        Articles::read(folders, &built_in, lessons, &mut Vec::new()).unwrap().is_some()
     };
     assert!(has_article(&[&own, &built_in], &lessons()));
     assert!(!has_article(&[&own], &lessons()));

@@ -201,6 +201,7 @@ mod article;
 mod cli;
 mod documents;
 mod fuzz;
+mod out_folder;
 mod playground {
     mod claims;
     mod controls;

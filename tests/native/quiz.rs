@@ -9,9 +9,11 @@ use lockscope_core::run::Run;
 use lockscope_diagram::timing::{Outcome, OutcomeKind};
 use lockscope_lesson::{Lesson, anchor, unpack};
 use lockscope_narrate as narrate;
-use lockscope_site::Folder;
 use lockscope_site::pages::html;
 use lockscope_site::quiz::Bank;
+
+use crate::support::{cases, lessons};
+use lockscope_site::{Folder, read_lessons};
 use lockscope_state::action::{AnswerAction, StoryAction};
 use lockscope_state::story::script::Content;
 use lockscope_state::{Action, Destination, State};
@@ -24,18 +26,18 @@ fn example() -> String {
     page.split("```").nth(1).expect("an example").trim_start_matches("toml\n").into()
 }
 
-fn bank_of(quiz: &str) -> Result<Option<Bank>, String> {
+fn bank_of(quiz: &str) -> Result<Bank, String> {
     let files = [("05-lease-expiration.md", EXAMPLES_LESSON), ("quiz.toml", quiz)];
     let folder = Folder::Bundled(files.map(|(name, text)| (name.into(), text.into())).into());
-    Bank::of_folder(&folder, &folder)
+    Bank::read(&[&folder], &read_lessons(&folder)?, &mut Vec::new())
 }
 
 #[test]
 fn the_manuals_example_passes_also_as_windows_saves_it() {
     for text in [example(), format!("\u{feff}{}", example().replace('\n', "\r\n"))] {
-        assert_eq!(bank_of(&text).expect("no mistake").expect("a quiz").sizes(), [6]);
+        assert_eq!(bank_of(&text).expect("no mistake").sizes(), [6]);
     }
-    assert!(bank_of("title = 'Week 3'").expect("another purpose").is_none());
+    assert!(bank_of("title = 'Week 3'").expect("another purpose").sizes().is_empty());
 }
 
 #[test]
@@ -89,7 +91,7 @@ fn plays_to(state: State, content: Content) -> State {
 
 fn built_in_bank() -> Bank {
     let folder = Folder::Disk(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons").into());
-    Bank::of_folder(&folder, &folder).expect("no mistake").expect("a quiz")
+    Bank::read(&[&folder], &[lessons(), cases()].concat(), &mut Vec::new()).expect("no mistake")
 }
 
 /// The balance that a run's accepted writes should add up to. Each job has an amount of its own,
@@ -143,7 +145,7 @@ fn a_template_that_relies_on_its_lessons_invariant_still_builds() {
     let program = r#"programs.client-a = ["acquire", "read balance", "work 1s", "write balance = balance + 11", "release"]"#;
     let text = example()
         .replace("at = ", &format!("{program}\nexpect = [\"invariant_broken >= 1\"]\nat = "));
-    assert_eq!(bank_of(&text).expect("no mistake").expect("a quiz").sizes(), [6]);
+    assert_eq!(bank_of(&text).expect("no mistake").sizes(), [6]);
 }
 
 #[test]

@@ -1,9 +1,8 @@
 //! Tests of a site's search index, and of the groups of its cases.
 
 use lockscope_lesson::{CaseReport, Lesson};
-use lockscope_site::files::Files;
 use lockscope_site::pages::{Course, start_page};
-use lockscope_site::{Folder, Site};
+use lockscope_site::{Base, Folder, Outline};
 use serde_json::{Value, json};
 
 use crate::support::{cases, released, released_text};
@@ -11,7 +10,7 @@ use crate::support::{cases, released, released_text};
 const CAUSES: &str = r#"
 causes = [
     { title = "Late", cases = ["b", "absent", "a"] },
-    { title = "Empty", cases = ["a"] },
+    { title = "Empty", cases = ["gone"] },
 ]
 software = { "x/known" = { name = "Known <1>", system = "Leases" } }
 "#;
@@ -61,9 +60,11 @@ fn an_own_site_has_an_index_of_its_newest_parts_and_of_both_lists_of_synonyms() 
         ("course.toml", course),
     ]);
     let built_in = format!("{CAUSES}search.synonyms = {{ dog = [\"other\"], cat = [\"other\"] }}");
-    let base = ["index.html", "style.css", "favicon.svg"].map(|name| (name.into(), Vec::new()));
-    let site = Site::new(Files::from(base), &own, &folder(&[("course.toml", &built_in)])).unwrap();
-    assert_eq!(site.warnings, [""; 0]);
+    let base = Base::of_clone(env!("CARGO_MANIFEST_DIR").as_ref()).unwrap();
+    let (outline, warnings) =
+        Outline::new(base, &own, &folder(&[("course.toml", &built_in)])).unwrap();
+    assert_eq!(warnings, [""; 0]);
+    let site = outline.write().unwrap();
 
     let index: Value = serde_json::from_slice(&site.files["search.json"]).unwrap();
     assert_eq!(index["synonyms"], json!({ "dog": ["own"], "cat": ["other"] }));

@@ -31,12 +31,6 @@ fn page(course: &str, lessons: &[Lesson]) -> String {
 }
 
 #[test]
-fn the_course_names_only_lessons_that_exist() {
-    let all = [lessons(), cases()].concat();
-    assert_eq!(Course::parse(COURSE).unwrap().unknown_lessons(&all), [""; 0]);
-}
-
-#[test]
 fn each_lesson_and_case_has_exactly_one_place_in_the_course() {
     let course: toml::Value = toml::from_str(COURSE).unwrap();
     let mut placed = course["unlisted"].as_array().unwrap().clone();
@@ -57,7 +51,7 @@ fn each_lesson_and_case_has_exactly_one_place_in_the_course() {
 fn chapters_skip_what_is_absent_and_lose_no_lesson() {
     let course = r#"chapters = [
         { title = "Gone", core = "absent", lessons = ["c"] },
-        { title = "Only", core = "a", lessons = ["absent", "b"] },
+        { title = "Only", core = "a", lessons = ["missing", "b"] },
     ]"#;
     let html = page(course, &[lesson("a", 3), lesson("b", 4), lesson("c", 5)]);
     assert!(html.contains("1. Only") && !html.contains("Gone"));
@@ -72,10 +66,10 @@ fn a_wrong_level_repository_or_page_is_refused_with_what_was_expected() {
     for (course, expected) in [
         (
             r#"challenges = [{ name = "N", lesson = "a", level = "hard" }]"#.into(),
-            "`help` or `challenge`",
+            "`help` and `challenge`",
         ),
         (r#"repository = "me/locks""#.into(), "`https://`"),
-        (format!(r#"plans = [{{ title = "P", steps = [{step}] }}]"#), "an address in the site"),
+        (format!(r#"plans = [{{ title = "P", steps = [{step}] }}]"#), "`https://`"),
     ] {
         let why = Course::parse(&course).unwrap_err();
         assert!(why.contains(expected), "{why}");
@@ -127,16 +121,18 @@ fn a_path_counts_only_its_required_lessons_that_exist() {
     assert!(html.contains("Later") && !html.contains("Empty"));
     let (_, path) = html.split_once("id=\"/path/short\"").unwrap();
     assert!(path.find("Title b").unwrap() < path.find("Title a").unwrap());
-    assert_eq!(Course::parse(PATH).unwrap().unknown_lessons(&lessons), ["absent"]);
 }
 
 #[test]
 fn a_site_with_other_lessons_lists_them_without_paths() {
-    let html = page(COURSE, &[lesson("own", 5)]);
+    // A plan is the author's own text, which stays whatever lessons the site has.
+    let course = COURSE[..COURSE.find("[[plans]]").unwrap()].to_owned()
+        + &COURSE[COURSE.find("[pictures]").unwrap()..];
+    let html = page(&course, &[lesson("own", 5)]);
     assert_eq!(html, page("", &[lesson("own", 5)]));
     assert!(html.contains("Start with “Title own”") && !html.contains("/path/"));
     assert!(page(COURSE, &[lesson("herd", 5), lesson("own", 5)]).contains("More lessons"));
-    assert!(!page(COURSE, &[]).contains("<a"));
+    assert!(!page(&course, &[]).contains("<a"));
 }
 
 #[test]

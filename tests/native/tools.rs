@@ -1,6 +1,5 @@
 //! Tests of the advisor's and the interview room's files.
 
-use lockscope_site::Folder;
 use lockscope_site::pages::Shell;
 use lockscope_site::pages::tools::{Advisor, Interview, advisor_page};
 
@@ -14,22 +13,22 @@ fn a_mistake_in_the_advisors_file_is_named() {
     let (lessons, shell) =
         ([lessons(), designs()].concat(), Shell { style: "", icon: "", home: "" });
     for (from, to, expected) in [
-        ("next = \"waste\"", "next = \"damage\"", "`waste` to `damage` leads to no later question"),
+        ("next = \"waste\"", "next = \"damage\"", "this answer leads to no later question"),
         ("design = \"redis\", ", "", "ends without a design"),
-        ("design = \"claim\"", "design = \"clam\"", "names an unknown design"),
+        ("design = \"claim\"", "design = \"clam\"", "no design `clam`; did you mean `claim`?"),
         (
             "one-redis/digest-no-lock",
             "one-redis/digest",
             "expected a lost update or duplicate work",
         ),
-        ("assumed = \"effect\"", "assumed = \"gone\"", "`waste` assumes an unknown answer"),
-        ("sources = [\"", "sources = [\"gone\", \"", "`[sources]` lacks `gone`"),
-        ("one-redis/one-command", "one-redis/gone", "has no run `gone`"),
-        ("Two workers {action}", "Two workers {act}", "lacks `act`"),
-        ("limit = \"order\"", "limit = \"gone\"", "`[[limits]]` lacks `gone`"),
-        ("near = [\"", "near = [\"gone\", \"", "`[[limits]]` lacks `gone`"),
+        ("assumed = \"effect\"", "assumed = \"gone\"", "no answer `gone`"),
+        ("sources = [\"", "sources = [\"gone\", \"", "no source `gone`"),
+        ("one-redis/one-command", "one-redis/gone", "no run `gone`"),
+        ("Two workers {action}", "Two workers {act}", "no word `act`"),
+        ("limit = \"order\"", "limit = \"gone\"", "no limit `gone`"),
+        ("near = [\"", "near = [\"gone\", \"", "no limit `gone`"),
         ("limit = \"order\"", "limit = \"order\", next = \"span\"", "names a limit on a path"),
-        ("says = \"Store the attempt", "# ", "`With Stripe` needs `text` or `says`"),
+        ("says = \"Store the attempt", "# ", "this code needs `text` or `says`"),
         ("manual = \"https:", "manual = \"javascript:", "must start with https://"),
     ] {
         assert!(ADVISOR.contains(from), "{from}");
@@ -52,14 +51,11 @@ fn every_model_answer_has_three_sentences() {
 #[test]
 fn a_mistake_in_the_rooms_file_is_named() {
     let lessons = lessons();
-    let folder = Folder::Disk(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons").into());
-    let problems = folder.problems().unwrap();
-    let read = |text: &str| Interview::parse(text, &lessons)?.with_problems(&problems);
+    let read = |text: &str| Interview::parse(text, &lessons);
     read(INTERVIEW).unwrap();
     for (from, to, expected) in [
         ("lesson = \"break-it\"\ntext", "lesson = \"write-skew\"\ntext", "needs a task"),
-        ("\"last-seat\"", "\"gone\"", "`flash-sale`: there is no problem `gone`"),
-        ("part = \"raft\"", "part = \"gone\"", "has no part `gone`"),
+        ("part = \"raft\"", "part = \"gone\"", "no part `gone`"),
         ("tonight = [", "tonight = [\"gone\", ", "there is no question `gone`"),
         ("tonight = [", "tonight = [\"redis\", ", "found `redis` twice"),
     ] {

@@ -34,7 +34,7 @@ impl Stamps {
 fn files_of(place: &Path) -> Vec<PathBuf> {
     let folder = Folder::Disk(place.into());
     let Ok(listing) = folder.list() else { return vec![place.into()] };
-    let unlisted = ["course.toml", "playground.toml", "terms.toml"]
+    let unlisted = ["course.toml", "playground.toml", "terms.toml", "quiz.toml"]
         .into_iter()
         .filter_map(|n| folder.spelling(n));
     let used = listing.others.into_iter().filter(|name| USED.iter().any(|end| name.contains(end)));

@@ -68,7 +68,7 @@ impl FrontMatterReader<'_, '_> {
             let mut f = reader.table(value, "this recall item")?;
             let question = reader.required(&mut f, "question", Self::words);
             let answer = reader.required(&mut f, "answer", Self::words);
-            let from = reader.optional(&mut f, "from", Self::id);
+            let from = reader.optional(&mut f, "from", |r, v| r.id(v).and_then(|_| r.line(v)));
             reader.rest(f);
             Some(Recall { question: question?, answer: answer?, from })
         })

@@ -12,7 +12,7 @@ use super::markdown::{body, id_of_stem};
 use super::punctuation::{FENCE, Parts, Trouble, plain};
 use super::source::{Located, Source};
 use super::story_terms::story_terms;
-use super::toml_errors::syntax_errors;
+use super::toml_errors::{CODE_FENCE, PASTED_FENCE, syntax_errors};
 use super::toml_reader::short;
 use super::validate::Checker;
 use super::{exported_run, teacher};
@@ -51,17 +51,13 @@ pub struct Draft {
     pub(super) lacks: Vec<Located>,
     /// Warnings about things that are probably unintended.
     pub notes: Vec<Located>,
-    surprises: Vec<Located>,
+    /// Advice on the length of texts.
+    pub advice: Vec<Located>,
     /// A warning if the file is an exported run, and the simulation now gives another one.
     pub difference: Option<String>,
 }
 
 impl Draft {
-    /// The notes on text that readers will see in another way than its author means.
-    pub fn surprises(&self) -> &[Located] {
-        &self.surprises
-    }
-
     /// Returns the lesson if it can run.
     ///
     /// # Errors
@@ -214,8 +210,8 @@ pub(super) fn draft_with(name: &str, bytes: &[u8], exists: &dyn Fn(&str) -> bool
         lesson,
         wrong: sorted(errors),
         lacks: sorted(lacks),
-        notes: sorted([notes.clone(), advice].concat()),
-        surprises: sorted(notes),
+        notes: sorted(notes),
+        advice: sorted(advice),
         difference: None,
     }
 }
@@ -292,13 +288,12 @@ fn split(source: &mut Source<'_>) -> Option<(Range<usize>, usize)> {
         Parts::Unopened(start) => {
             let found =
                 format!("`{}`", short(text[start..].lines().next().unwrap_or_default().trim_end()));
-            // The text may have been pasted with its code fence from a manual or a chat.
-            let or = match found.starts_with("````") {
-                true => "; remove the code fence around the text",
-                false => ", or a scenario that begins with `[scenario]`",
+            let expected =
+                "a line `+++` before the front matter, or a scenario that begins with `[scenario]`";
+            let message = match text[start..].starts_with(CODE_FENCE) {
+                true => PASTED_FENCE.into(),
+                false => format!("found {found}, expected {expected}"),
             };
-            let message =
-                format!("found {found}, expected a line `+++` before the front matter{or}");
             source.wrong(start, message);
         }
         Parts::Unclosed(_) => source

@@ -53,6 +53,7 @@ impl FrontMatterReader<'_, '_> {
             done: done?,
             hint,
             solution: solution?,
+            hides_solution: false,
         })
     }
 

@@ -6,6 +6,11 @@ use super::punctuation::begins_with_key;
 use super::source::Source;
 use super::toml_reader::{is_id, short};
 
+pub(super) const CODE_FENCE: &str = "```";
+/// A text may have been pasted with its code fence from a manual or a chat.
+pub(super) const PASTED_FENCE: &str =
+    "found a code fence; remove the lines with three backticks above and below the text";
+
 /// Reports the first syntax error of each line. One mistake can confuse the parser for the rest of
 /// the line.
 pub(super) fn syntax_errors(source: &mut Source<'_>, base: usize, errors: &[toml::de::Error]) {
@@ -16,7 +21,10 @@ pub(super) fn syntax_errors(source: &mut Source<'_>, base: usize, errors: &[toml
             continue;
         }
         let said = error.message().lines().collect::<Vec<_>>().join(", ");
+        let (start, line) = line_at(source.text, byte);
         let cause = match said.as_str() {
+            _ if line.trim_start().starts_with(CODE_FENCE) => Some((start, PASTED_FENCE.into())),
+            "duplicate key" => single_brackets(source.text, start, line),
             _ if said.starts_with("unexpected key or value") => second_value(source.text, byte),
             _ if said.contains("unclosed table") || said.contains("unquoted key") => {
                 table_name(source.text, byte)
@@ -33,6 +41,24 @@ pub(super) fn syntax_errors(source: &mut Source<'_>, base: usize, errors: &[toml
         });
         source.wrong(byte, message);
     }
+}
+
+/// The line that has this byte, and the byte at which it begins.
+fn line_at(text: &str, byte: usize) -> (usize, &str) {
+    let start = text[..text.floor_char_boundary(byte)].rfind('\n').map_or(0, |at| at + 1);
+    (start, text[start..].lines().next().unwrap_or_default())
+}
+
+/// Explains a repeated header, if another with its name shows that it is one of a list of tables.
+fn single_brackets(text: &str, start: usize, line: &str) -> Option<(usize, String)> {
+    let name = line.trim().strip_prefix('[')?.trim_start_matches('[').split_once(']')?.0;
+    let (single, double) = (format!("[{name}]"), format!("[[{name}]]"));
+    let header = |text: &str, header: &str| {
+        text.match_indices(header).map(|(at, _)| at).find(|at| line_at(text, *at).0 == *at)
+    };
+    header(text, &double)?;
+    let at = header(text, &single).unwrap_or(start);
+    Some((at, format!("found `{single}`, expected `{double}`, because there can be several")))
 }
 
 /// Explains extra text after a value: a list without brackets, a second key, or a trailing `,` or
@@ -61,8 +87,7 @@ fn second_value(text: &str, byte: usize) -> Option<(usize, String)> {
 
 /// Explains a table header that has a display name where an id belongs.
 fn table_name(text: &str, byte: usize) -> Option<(usize, String)> {
-    let start = text.get(..byte)?.rfind('\n').map_or(0, |at| at + 1);
-    let line = text.get(start..)?.lines().next()?;
+    let (start, line) = line_at(text, byte);
     let inside = line.get(..line.find(']')?)?;
     let names = inside.trim_start_matches([' ', '[']);
     let mut at = start + inside.len() - names.len();

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use lockscope_core::sim::instead;
+use lockscope_core::sim::{instead, meant};
 use serde::de::DeserializeOwned;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, Deserializer, Error};
@@ -55,7 +55,7 @@ fn first_unknown_key<T: DeserializeOwned>(
     let mut error = first.clone();
     for _ in 0..MOST_RETRIES {
         if is_unknown_key(&error) {
-            return Some(unknown_key::<T>(text, &error, first));
+            return Some(unknown_key::<T>(text, tree, &error, first));
         }
         if !remove(tree.get_mut(), &error.span()?) {
             break;
@@ -89,12 +89,15 @@ fn names(error: &Error) -> impl Iterator<Item = &str> {
     error.message().split('`').skip(1).step_by(2)
 }
 
-/// Removes the innermost value with this span. Returns whether there is one.
+/// Removes the innermost key or value with this span. Returns whether there is one.
 fn remove(table: &mut DeTable<'_>, span: &Range<usize>) -> bool {
     if table.iter_mut().any(|(_, value)| remove_below(value.get_mut(), span)) {
         return true;
     }
-    let key = table.iter().find(|(_, value)| value.span() == *span).map(|(key, _)| key.clone());
+    let key = table
+        .iter()
+        .find(|(key, value)| [key.span(), value.span()].contains(span))
+        .map(|(key, _)| key.clone());
     key.is_some_and(|key| table.remove(&key).is_some())
 }
 
@@ -116,19 +119,44 @@ fn remove_below(value: &mut DeValue<'_>, span: &Range<usize>) -> bool {
 
 /// Builds the message for the unknown key in `error`. `first` is serde's first error. If it says
 /// that the same key is missing elsewhere, the message points to the table where the key belongs.
-fn unknown_key<T: DeserializeOwned>(text: &str, error: &Error, first: &Error) -> Located {
+fn unknown_key<T: DeserializeOwned>(
+    text: &str,
+    tree: Spanned<DeTable<'_>>,
+    error: &Error,
+    first: &Error,
+) -> Located {
     let mut known = names(error);
     let key = short(known.next().unwrap_or_default());
+    // The key may be short for a known one, as `repo` is, or stand in the place of a required one.
+    let is_long_form = |name: &&str| key.len() > 2 && name.starts_with(&key);
+    let long_form = names(error).skip(1).find(is_long_form).map(String::from);
+    let other = long_form.or_else(|| replaced_key::<T>(tree, error));
     let advice = if first.message() == format!("missing field `{key}`") {
         format!(
             " here, expected it in the table that begins in line {}",
             place_of(text, first).line
         )
+    } else if let Some(name) = other.filter(|_| meant(&key, names(error).skip(1)).is_empty()) {
+        format!("; did you mean `{name}`?")
     } else {
         let above = &text[..error.span().map_or(0, |span| span.start)];
         instead(&key, "keys here", known) + &outer_place::<T>(above, &key).unwrap_or_default()
     };
     Located { place: place_of(text, error), message: format!("found the key `{key}`{advice}") }
+}
+
+/// The required key that the table of the unknown key in `error` lacks, if it lacks one.
+fn replaced_key<T: DeserializeOwned>(
+    mut tree: Spanned<DeTable<'_>>,
+    error: &Error,
+) -> Option<String> {
+    let span = error.span()?;
+    remove(tree.get_mut(), &span);
+    let next = deserialise::<T>(&tree).err()?;
+    let missing = next.message().strip_prefix("missing field `")?.strip_suffix('`')?;
+    let is_same_table =
+        next.span()?.start <= span.start && names(error).any(|name| name == missing);
+    is_same_table.then(|| missing.into())
 }
 
 /// Says where a key belongs, if a table around its own takes it. `above` is the text before the key.

@@ -55,6 +55,7 @@ impl FrontMatterReader<'_, '_> {
         self.rest(f);
         let title = title.unwrap_or_else(|| default_title(&name));
         Some(Variant {
+            steps: Default::default(),
             typed: false,
             name,
             title,

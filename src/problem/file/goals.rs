@@ -30,7 +30,7 @@ pub(super) fn requirements(
         let (holds, results) = match (&form.holds, &form.serial) {
             (Some(holds), None) => (holds.clone(), Vec::new()),
             (None, Some(form)) => {
-                serial(form, scenario, &roles[0]).map_err(|why| flaw("serial", &why))?
+                serial(form, scenario, &roles[0], &format!("goal.{goal}.serial"))?
             }
             _ => return Err(flaw("", "expected either `holds` or `serial` in this goal")),
         };
@@ -98,18 +98,23 @@ fn serial(
     form: &SerialForm,
     scenario: &Scenario,
     role: &Role,
-) -> Result<(String, Vec<SerialResult>), String> {
+    path: &str,
+) -> Result<(String, Vec<SerialResult>), Flaw> {
     let SerialForm { cell, step } = form;
-    let first = *scenario.cells.get(cell).ok_or(format!("`cells` has no `{cell}`"))?;
+    let first = *scenario.cells.get(cell).ok_or_else(|| {
+        Flaw::unknown(path.into(), "cell", cell, scenario.cells.keys().map(String::as_str))
+    })?;
     let parts =
         scenario.steps.get(step).and_then(|step| step.parameter.as_ref().zip(step.result.as_ref()));
-    let (parameter, result) =
-        parts.ok_or(format!("there is no step `{step}` with a `parameter` and a `result`"))?;
+    let (parameter, result) = parts.ok_or(Flaw::new(
+        path,
+        format!("there is no step `{step}` with a `parameter` and a `result`"),
+    ))?;
     let mut effects = Vec::new();
     for (id, client) in scenario.clients.iter().filter(|(id, _)| role.clients.contains(id)) {
         let names = Vec::from_iter([parameter].into_iter().chain(client.inputs.keys()).cloned());
         let formula = Expr::parse(&mut Scanner::new(result), &names)
-            .map_err(|why| format!("in the result of `{step}`, {why}"))?;
+            .map_err(|why| Flaw::new(format!("scenario.steps.{step}.result"), why.to_string()))?;
         let input = |place: usize| client.inputs.values().nth(place.checked_sub(1)?).copied();
         effects.push((format!("crashed({id})"), formula.bound(&input)));
     }

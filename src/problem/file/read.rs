@@ -1,6 +1,5 @@
 //! Reads a problem file, and gives each error its line.
 
-use lockscope_core::sim::meant;
 use lockscope_lesson::{
     FileKind, Located, SourcePosition, input, plain_toml, read_toml, scenario_without_clients,
 };
@@ -9,7 +8,7 @@ use super::assemble::problem;
 use super::example::Example;
 use super::form::Form;
 use super::place::{Flaw, in_program, offset, stray_in_solution};
-use super::trial::trial;
+use super::trial::{beyond, trial};
 use crate::attempt::RoleMistake;
 use crate::model::Problem;
 
@@ -20,7 +19,6 @@ pub struct ProblemFile {
     pub problem: Problem,
     /// The starter, the right solutions and the wrong ones. None has a mistake.
     pub examples: Vec<Example>,
-    lesson_place: SourcePosition,
 }
 
 impl ProblemFile {
@@ -58,19 +56,12 @@ impl ProblemFile {
             }
             all.push(example);
         }
-        let lesson_place = SourcePosition::of_byte(&text, offset(&text, "lesson"));
         if errors.is_empty() {
-            Ok(ProblemFile { problem, examples: all, lesson_place })
+            beyond(&problem, &all).map_err(located)?;
+            Ok(ProblemFile { problem, examples: all })
         } else {
             Err(errors)
         }
-    }
-
-    /// The error if the problem names a lesson that has none of these ids.
-    pub fn unknown_lesson(&self, ids: &[&str]) -> Option<Located> {
-        let id = self.problem.lesson.as_deref().filter(|id| !ids.contains(id))?;
-        let message = format!("this folder has no lesson `{id}`{}", meant(id, ids.iter().copied()));
-        Some(Located { place: self.lesson_place, message })
     }
 }
 

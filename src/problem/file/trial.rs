@@ -1,9 +1,10 @@
 //! Finds the errors in a problem's scenario, faults and goals, by trying them with empty programs.
 
 use lockscope_adversary::{Attacker, Brief, Target};
-use lockscope_core::run::{ScenarioError, compile};
+use lockscope_core::run::{Scenario, ScenarioError, compile};
 use lockscope_core::systems::Registry;
 
+use super::example::Example;
 use super::form::DataForm;
 use super::place::Flaw;
 use crate::model::Problem;
@@ -19,7 +20,7 @@ pub(super) fn trial(problem: &Problem, forms: &[DataForm]) -> Result<(), Flaw> {
         if let Some(error) =
             compile(&calling, &[], &Registry::standard()).err().iter().flatten().next()
         {
-            return Err(Flaw::new(path(error, index, form), &error.message));
+            return Err(Flaw::new(path(error, index, form, &set.scenario), &error.message));
         }
         // An edit must fit every program, so also the empty one.
         if let Err(errors) = compile(&set.scenario, &set.edits, &Registry::standard()) {
@@ -43,8 +44,20 @@ pub(super) fn trial(problem: &Problem, forms: &[DataForm]) -> Result<(), Flaw> {
     Ok(())
 }
 
+/// The edits of `[beyond]` may refer to a line of a program, so they only have to fit one example.
+pub(super) fn beyond(problem: &Problem, examples: &[Example]) -> Result<(), Flaw> {
+    let Some(beyond) = &problem.beyond else { return Ok(()) };
+    let tries = examples.iter().map(|example| {
+        compile(&problem.scenario(&example.programs, 0), &beyond.edits, &Registry::standard()).err()
+    });
+    match tries.collect::<Option<Vec<_>>>().and_then(|mut all| all.pop()) {
+        Some(errors) => Err(Flaw::new("beyond.edits", &errors[0].message)),
+        None => Ok(()),
+    }
+}
+
 /// The key in the file that a part of the assembled scenario comes from.
-fn path(error: &ScenarioError, data_set: usize, form: &DataForm) -> String {
+fn path(error: &ScenarioError, data_set: usize, form: &DataForm, scenario: &Scenario) -> String {
     let whole = error.place.path.join(".");
     match Vec::from_iter(error.place.path.iter().map(String::as_str))[..] {
         ["rows", table, ..] if form.rows.contains_key(table) => format!("data.{data_set}.{whole}"),
@@ -57,6 +70,11 @@ fn path(error: &ScenarioError, data_set: usize, form: &DataForm) -> String {
             )
         }
         ["clients", _, "inputs", name] => format!("data.{data_set}.inputs.{name}"),
+        // Each line of the trial's program calls one step.
+        ["clients", _, "program", line] => {
+            let step = line.parse().ok().and_then(|line| scenario.steps.keys().nth(line));
+            step.map_or("role".into(), |step| format!("scenario.steps.{step}.result"))
+        }
         ["clients", ..] => "role".into(),
         _ => format!("scenario.{whole}"),
     }

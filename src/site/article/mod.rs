@@ -63,6 +63,7 @@ impl Articles {
         folders: &[&Folder],
         built_in: &Folder,
         lessons: &[Lesson],
+        warnings: &mut Vec<String>,
     ) -> Result<Option<Articles>, String> {
         let first_text = |folder: &Folder| folder.text(&source::text_file(FIRST));
         let Some(written) = first_text(built_in)? else { return Ok(None) };
@@ -79,10 +80,12 @@ impl Articles {
         figures.extend(source::figures(built_in, LOCK_SERVICE)?);
         let scenarios = source::scenarios(built_in)?;
         let lesson = |id: &str| lessons.iter().find(|lesson| lesson.id == id);
-        let is_taken = scenarios.iter().any(|scenario| lesson(&scenario.id).is_some());
+        let taken = scenarios.iter().find_map(|scenario| lesson(&scenario.id));
         let mut links = all.iter().flat_map(|article| prose::linked_lessons(&article.text));
-        let has_links = links.all(|id| lesson(&id).is_some());
-        if is_taken || !has_links {
+        let lacks = links.find(|id| lesson(id).is_none());
+        let why = taken.map(|own| format!("a lesson has the id `{}`", own.id));
+        if let Some(why) = why.or(lacks.map(|id| format!("they link to the lesson `{id}`"))) {
+            warnings.push(format!("The site leaves out the articles, because {why}."));
             return Ok(None);
         }
         let markup = figures.iter().map(|_| OnceLock::new()).collect();
@@ -128,6 +131,14 @@ impl Articles {
             lines.extend(figures.map(|one| format!("{}#{} {}", article.page, one.id, one.to_try)));
         }
         (!lines.is_empty()).then(|| lines.join("\n"))
+    }
+
+    /// The ids of each article's sections and figures, by its page.
+    pub(crate) fn anchors(&self) -> impl Iterator<Item = (&'static str, Vec<String>)> {
+        self.all.iter().map(|Article { page, text, .. }| {
+            let ids = text.sections.iter().flat_map(|one| one.former_ids.iter().chain([&one.id]));
+            (*page, ids.cloned().chain(prose::images(text)).collect())
+        })
     }
 
     /// The first article that shows a figure.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lockscope_lesson::{self as lesson, Lesson, LessonTask, Level};
+use lockscope_lesson::{Lesson, LessonTask};
 use serde::{Deserialize, Serialize};
 
 use super::card_picture::CardPicture;
@@ -24,6 +24,10 @@ pub struct Course {
     pub built_in_lessons: bool,
     /// The language of the course's own lessons, as a tag such as `de` or `zh-Hans`.
     pub(crate) language: Option<String>,
+    /// Whether the site has the teacher's sheets. The default is that it does.
+    pub(crate) teacher_sheets: Option<bool>,
+    /// Whether the site has the solutions of the course's own exercises. The default is that it does.
+    pub(crate) exercise_solutions: Option<bool>,
     pub(super) links: Vec<OwnLink>,
     pub(super) start: Option<Start>,
     chapters: Vec<Chapter>,
@@ -54,6 +58,17 @@ pub enum Tool {
 }
 
 impl Tool {
+    pub(crate) const ALL: [Tool; 3] = [Tool::Advisor, Tool::Interview, Tool::Sandbox];
+
+    /// The tool's name in the course file.
+    pub(super) const fn word(self) -> &'static str {
+        match self {
+            Tool::Advisor => "advisor",
+            Tool::Interview => "interview",
+            Tool::Sandbox => "sandbox",
+        }
+    }
+
     /// The tool's name.
     pub(crate) const fn title(self) -> &'static str {
         match self {
@@ -165,65 +180,22 @@ impl Course {
         cases.position(|case| case == id).unwrap_or(usize::MAX)
     }
 
-    /// Parses the text of a course file.
-    pub fn parse(text: &str) -> Result<Course, String> {
-        let mut course: Course =
-            lesson::read_toml(&lesson::plain_toml(text)).map_err(|error| error.to_string())?;
-        let is_known =
-            |url: &str| ["https://", "http://", "mailto:"].iter().any(|s| url.starts_with(s));
-        if let Some(OwnLink { url, .. }) = course.links.iter().find(|link| !is_known(&link.url)) {
-            return Err(format!(
-                "found the link `{url}`, expected one with `https://` or `mailto:`"
-            ));
+    /// Gives a course without groups the order of its chapters.
+    pub(super) fn with_groups_of_chapters(mut self) -> Course {
+        if self.groups.is_empty() {
+            self.groups = groups_of(&self.chapters);
         }
-        if let Some(address) = course.address.as_ref().filter(|a| !a.starts_with("http")) {
-            return Err(format!("found the address `{address}`, expected one with `https://`"));
-        }
-        if let Some(language) = course.language.as_ref().filter(|tag| !is_language_tag(tag)) {
-            return Err(format!(
-                "found the language `{language}`, expected a tag such as `de`, `zh-Hans` or `pt-BR`"
-            ));
-        }
-        for (index, LearningPath { id, .. }) in course.paths.iter().enumerate() {
-            if id.is_empty() || !id.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-')) {
-                return Err(format!(
-                    "found the path id `{id}`, expected lower-case letters, digits and `-`"
-                ));
-            }
-            if course.paths[..index].iter().any(|earlier| earlier.id == *id) {
-                return Err(format!("found the path id `{id}` twice, expected each id once"));
-            }
-        }
-        course.check_map()?;
-        if course.groups.is_empty() {
-            course.groups = groups_of(&course.chapters);
-        }
-        Ok(course)
+        self
     }
 
-    fn check_map(&self) -> Result<(), String> {
-        if let Some(address) = self.repository.as_ref().filter(|own| !own.starts_with("https://")) {
-            return Err(format!(
-                "found the repository `{address}`, expected an address with `https://`"
-            ));
-        }
-        let is_level = |word: &str| Level::ALL.iter().any(|level| level.word() == word);
-        if let Some(Challenge { level, .. }) =
-            self.challenges.iter().find(|own| !is_level(&own.level))
-        {
-            return Err(format!("found the level `{level}`, expected `help` or `challenge`"));
-        }
-        let leaves_site = |page: &&String| {
-            page.starts_with(['/', '\\'])
-                || page.split(['#', '?']).next().is_some_and(|path| path.contains(':'))
-        };
-        let mut pages =
-            self.plans.iter().flat_map(|plan| &plan.steps).filter_map(|step| step.page.as_ref());
-        match pages.find(leaves_site) {
-            Some(page) => Err(format!(
-                "found the page `{page}`, expected an address in the site, such as `article.html`"
-            )),
-            None => Ok(()),
+    pub(crate) fn path_ids(&self) -> Vec<String> {
+        self.paths.iter().map(|path| path.id.clone()).collect()
+    }
+
+    /// Removes the plans' links to pages that the site lacks.
+    pub(crate) fn keep_links(&mut self, has_page: impl Fn(&str) -> bool) {
+        for step in self.plans.iter_mut().flat_map(|plan| &mut plan.steps) {
+            step.page.take_if(|address| !has_page(address));
         }
     }
 
@@ -249,17 +221,6 @@ impl Course {
             .iter()
             .filter_map(|challenge| Some((challenge, challenge.task(lessons)?)))
             .collect()
-    }
-
-    /// The challenges whose lesson exists, but lacks an exercise of that level.
-    pub(crate) fn challenges_without_task<'c>(
-        &'c self,
-        lessons: &'c [Lesson],
-    ) -> impl Iterator<Item = &'c Challenge> {
-        self.challenges.iter().filter(|challenge| {
-            lessons.iter().any(|lesson| lesson.id == challenge.lesson)
-                && challenge.task(lessons).is_none()
-        })
     }
 
     /// Gives a course without challenges those of another one, except in the lessons with these ids.
@@ -300,13 +261,6 @@ impl Course {
     /// Whether no lesson follows this one.
     pub(crate) fn stops_after(&self, id: &str) -> bool {
         self.groups_ending_with(id).any(|group| group.stops || group.then.is_some())
-    }
-
-    /// The tools that a group leads to, and that are not among these.
-    pub(crate) fn missing_tools(&self, tools: &[Tool]) -> impl Iterator<Item = Tool> {
-        // After chapters comes the summary of the core, whatever tools the site has.
-        let groups = self.groups.iter().filter(|_| self.chapters.is_empty());
-        groups.filter_map(|group| group.then).filter(|tool| !tools.contains(tool))
     }
 
     /// The tool that follows this lesson.
@@ -353,29 +307,6 @@ impl Course {
         let system = Some(system.unwrap_or(simulated).clone());
         Some(Software { name: name.unwrap_or_default().into(), system })
     }
-
-    /// The ids that name none of `lessons`, sorted. The start page leaves them out.
-    pub fn unknown_lessons(&self, lessons: &[Lesson]) -> Vec<&str> {
-        let groups = self.groups.iter().chain(self.paths.iter().flat_map(|path| &path.groups));
-        let mut ids: Vec<&str> = groups
-            .flat_map(|group| &group.lessons)
-            .chain(self.causes.iter().flat_map(|cause| &cause.cases))
-            .chain(
-                self.chapters
-                    .iter()
-                    .flat_map(|own| [&own.core].into_iter().chain(&own.lessons).chain(&own.cases)),
-            )
-            .chain(self.challenges.iter().map(|challenge| &challenge.lesson))
-            .chain(&self.unlisted)
-            .chain(self.start.as_ref().map(|start| &start.lesson))
-            .chain(self.pictures.keys())
-            .map(String::as_str)
-            .filter(|id| lessons.iter().all(|lesson| lesson.id != *id))
-            .collect();
-        ids.sort_unstable();
-        ids.dedup();
-        ids
-    }
 }
 
 /// The order of a course with chapters, as groups: the core first, and then each chapter's deeper
@@ -392,23 +323,12 @@ fn groups_of(chapters: &[Chapter]) -> Vec<Group> {
         stops: number == chapters.len(),
         ..group(&own.title, own.lessons.clone())
     });
-    let tools = Group {
-        tools: vec![Tool::Advisor, Tool::Interview, Tool::Sandbox],
-        ..group("On your own", Vec::new())
-    };
+    let tools = Group { tools: Tool::ALL.into(), ..group("On your own", Vec::new()) };
     [Group { then: Some(Tool::Interview), ..core }]
         .into_iter()
         .chain(deeper)
         .chain([tools])
         .collect()
-}
-
-/// Whether a text has the form of a BCP 47 tag. `German` and `de_DE` do not.
-fn is_language_tag(tag: &str) -> bool {
-    let mut parts = tag.split('-');
-    let is_part = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_alphanumeric());
-    parts.next().is_some_and(|first| matches!(first.len(), 2 | 3) && is_part(first))
-        && parts.all(is_part)
 }
 
 impl Software {

@@ -67,21 +67,13 @@ pub(super) struct ClassPlan {
     pub steps: Vec<PlanStep>,
 }
 
-impl ClassPlan {
-    /// Whether a step links to one of the lessons with these ids.
-    pub fn needs_any_of(&self, ids: &[&str]) -> bool {
-        let mut pages = self.steps.iter().filter_map(|step| step.page.as_ref());
-        pages.any(|page| ids.iter().any(|id| page.starts_with(&format!("lessons/{id}.html"))))
-    }
-}
-
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct PlanStep {
     pub minutes: u32,
     pub title: String,
     pub text: String,
-    /// An address in the site, to which the title links.
+    /// An address in the site or with `https://`, to which the title links.
     pub page: Option<String>,
     /// Problems by id, and exercises as `LESSON.LEVEL`. The title then links to that assignment.
     #[serde(default)]

@@ -101,7 +101,8 @@ fn ways(lesson: &Lesson) -> Element {
         text_tag("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
     let short = text_tag("a", "", HAND_OUT).with("href", format!("../{}", worksheet_file(lesson)));
     tag("p", "ways screen", [open])
-        .holding([short, teacher].into_iter().filter(|_| lesson.report.is_none()))
+        .holding(lesson.report.is_none().then_some(short))
+        .holding(lesson.has_teacher_sheet().then_some(teacher))
         .holding([text_tag("span", "", PRINT_NOTE), text_tag("noscript", "", NO_SCRIPTS)])
 }
 

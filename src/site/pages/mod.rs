@@ -5,6 +5,7 @@ mod areas;
 mod article_paths;
 mod card_picture;
 mod course;
+mod course_check;
 mod course_map;
 #[cfg(feature = "conformance")]
 mod evidence;

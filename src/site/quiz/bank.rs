@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lockscope_core::sim::instead;
 use lockscope_lesson::quiz::QUIZ;
-use lockscope_lesson::{FileKind, Lesson, Located, misconception, plain_toml, read_toml};
+use lockscope_lesson::{FileKind, Lesson, Located, misconception, read_toml};
 use serde_json::json;
 
 use super::file::{Idea, Mistake, QuizFile, Template};
@@ -12,8 +12,8 @@ use super::instance::{Instance, empty_round, instances, newest_edition_of};
 use crate::files::Files;
 use crate::folder::{Folder, QUIZ_FILE};
 use crate::pages::tools::scenario_page;
+use crate::parallel;
 use crate::unwritten::Unwritten;
-use crate::{index_page, lessons, parallel};
 
 /// The questions from which a round is drawn.
 #[derive(Default)]
@@ -35,54 +35,19 @@ pub struct BlindScores {
 }
 
 impl Bank {
-    /// The questions of a folder's site. `None` if the folder itself has no quiz.
-    ///
-    /// # Errors
-    /// The first mistake of each template, with its line.
-    pub fn of_folder(folder: &Folder, built_in: &Folder) -> Result<Option<Bank>, String> {
-        source_of(folder)?
-            .map(|_| Bank::of_file(folder, QUIZ_FILE, built_in, &mut Vec::new()))
-            .transpose()
-    }
-
-    /// Whether a folder has a quiz, even one that cannot be read.
-    pub fn is_in(folder: &Folder) -> bool {
-        source_of(folder) != Ok(None)
-    }
-
-    /// Like [`Bank::of_folder`], for a quiz of any name.
-    ///
-    /// # Errors
-    /// The first mistake of each template, with its line.
-    pub fn of_file(
-        folder: &Folder,
-        name: &str,
-        built_in: &Folder,
-        warnings: &mut Vec<String>,
-    ) -> Result<Bank, String> {
-        let own = folder.text_of_kind(name, FileKind::Quiz)?;
-        // Report syntax errors and unknown keys before loading the lessons, which takes seconds.
-        read_toml::<QuizFile>(&own).map_err(|error| folder.blame(name, &error.to_string()))?;
-        let folders = if index_page::course(folder)?.built_in_lessons {
-            vec![folder, built_in]
-        } else {
-            vec![folder]
-        };
-        let (lessons, ..) = lessons::gather(&folders, &mut Vec::new())?;
-        let mut bank = Bank::default();
-        if let Some(source) =
-            folders.get(1).map(|built_in| source_of(built_in)).transpose()?.flatten()
-        {
-            bank.add_file(&source, &lessons, &mut Vec::new());
-        }
-        bank.add_own_file(&own, &folder.shown(name), &lessons, warnings)?;
-        Ok(bank)
+    /// Finds syntax errors and unknown keys in a folder's quiz. That needs no lessons.
+    pub(crate) fn check_shape(folder: &Folder) -> Result<(), String> {
+        let shape = source_of(folder)?.map(|text| read_toml::<QuizFile>(&text));
+        shape.transpose().map(drop).map_err(|why| folder.blame(QUIZ_FILE, &why.to_string()))
     }
 
     /// Reads the quiz of each folder. A mistake in the first is an error, and one in a later folder
     /// a warning. The author's folder comes first. Its templates may name the ideas of the built-in
     /// one.
-    pub(crate) fn read(
+    ///
+    /// # Errors
+    /// The first mistake of each template, with its line.
+    pub fn read(
         folders: &[&Folder],
         lessons: &[Lesson],
         warnings: &mut Vec<String>,
@@ -207,6 +172,19 @@ impl Bank {
         self.templates.iter().map(Vec::len).collect()
     }
 
+    /// What `check` says about a quiz without mistakes.
+    pub(crate) fn summary(&self, file: &str) -> [String; 2] {
+        let (templates, instances) = (self.templates.len(), self.instances().count());
+        let BlindScores { chance, same_place, longest } = self.blind_scores();
+        [
+            format!("{file}: {instances} instances of {templates} templates passed"),
+            format!(
+                "{file}: guessing scores {chance:.0} %, the same place {same_place:.0} %, \
+                 the longest answer {longest:.0} %"
+            ),
+        ]
+    }
+
     /// The ids of the lessons that have questions.
     pub(crate) fn lessons(&self) -> BTreeSet<String> {
         self.instances().map(|instance| instance.lesson.clone()).collect()
@@ -276,13 +254,7 @@ fn mean(values: impl ExactSizeIterator<Item = f64>) -> f64 {
 
 /// The text of a folder's quiz, if it has one.
 fn source_of(folder: &Folder) -> Result<Option<String>, String> {
-    Ok(folder.text(QUIZ_FILE)?.filter(|text| is_meant(text)).map(|text| plain_toml(&text)))
-}
-
-/// Whether a file looks like a quiz. A folder from an earlier release may have an unrelated file
-/// with the same name.
-pub(crate) fn is_meant(text: &str) -> bool {
-    text.contains("[template")
+    folder.uses(QUIZ_FILE)?.then(|| folder.text_of_kind(QUIZ_FILE, FileKind::Quiz)).transpose()
 }
 
 /// Checks that an idea's lesson and part exist, and that it has a belief of its own or a built-in

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lockscope_core::run::{Run, Scenario};
+use lockscope_core::run::{Run, Scenario, ScenarioError};
 use lockscope_core::sim::{EventId, Table};
 use lockscope_lesson::quiz::{QUIZ, changed_variant};
 use lockscope_lesson::{
@@ -13,7 +13,8 @@ use serde::Serialize;
 
 use super::file::{Change, Choice, Mistake, Template, Text};
 use super::numbers::Numbers;
-use crate::folder::BUILT_IN_HINT;
+use crate::names::unknown;
+use crate::pages::tools::lesson_named;
 
 const HOOK: &str = "Each question is about a run that no lesson shows. Watch it, predict what follows, and see the simulator decide. Allow a minute for each.";
 const SAY: &str = "That was the last question.";
@@ -70,11 +71,7 @@ pub fn empty_round() -> Lesson {
 
 /// The newest edition of the lesson that a text names.
 pub fn newest_edition_of<'l>(lessons: &'l [Lesson], id: &Text) -> Result<&'l Lesson, Mistake> {
-    let found =
-        lessons.iter().find(|lesson| lesson.id == *id.get_ref() && lesson.newest_edition.is_none());
-    found.ok_or_else(|| {
-        Mistake::of(id, format!("there is no lesson `{}`. {BUILT_IN_HINT}", id.get_ref()))
-    })
+    lesson_named(lessons, id.get_ref()).map_err(|why| Mistake::of(id, why))
 }
 
 /// All instances of a template. `is_idea` knows the ids of the ideas.
@@ -111,7 +108,7 @@ fn lessons_scene(template: &Template, lesson: &Lesson) -> Result<Variant, Mistak
     let missing = || {
         Mistake::of(
             template.run.as_ref().unwrap_or(&template.lesson),
-            format!("its lesson has no run `{name}`"),
+            unknown(name, "run", lesson.variants.iter().map(|variant| &*variant.name)),
         )
     };
     let mut scenario = lesson.scenario_of(lesson.variant(name).ok_or_else(missing)?);
@@ -313,8 +310,8 @@ impl Maker<'_> {
         })
     }
 
-    /// Applies a change to a variant, with this instance's numbers, and runs it. An error in the
-    /// changed scenario gets the place of `blamed`.
+    /// Applies a change to a variant, with this instance's numbers, and runs it. An error that is
+    /// not in one of the change's texts gets the place of `blamed`.
     fn simulate(
         &self,
         mut variant: Variant,
@@ -332,18 +329,41 @@ impl Maker<'_> {
             variant.clients.entry(client.clone()).or_default().program = self.lines(lines)?;
         }
         for (client, start) in &change.starts {
-            variant.clients.entry(client.clone()).or_default().start =
-                Some(self.numbers.fill(start)?);
+            let why = unknown(client, "client", variant.clients.keys().map(String::as_str));
+            let client = variant.clients.get_mut(client).ok_or_else(|| Mistake::of(start, why))?;
+            client.start = Some(self.numbers.fill(start)?);
         }
         variant.edits.extend(self.lines(&change.edits)?.into_iter().map(source));
         let round = empty_round().with_only(vec![variant.clone()]);
         let compiled = round.compile(&variant.name, &[]).map_err(|errors| {
-            let messages = errors
-                .iter()
-                .map(|error| format!("in `{}`: {}", error.place.path.join("."), error.message));
-            Mistake::of(blamed, Vec::from_iter(messages).join("; "))
+            let ScenarioError { place, message } = &errors[0];
+            match self.written(change, &place.path, variant.edits.len()) {
+                Some(text) => Mistake::of(text, message),
+                None => Mistake::of(blamed, format!("in `{}`: {message}", place.path.join("."))),
+            }
         })?;
         Ok(Simulated { variant, run: Run::of(compiled) })
+    }
+
+    /// The text of a change from which this part of the scenario comes. The change's edits are the
+    /// last of the variant's, which has `edits` of them.
+    fn written<'c>(&self, change: &'c Change, path: &[String], edits: usize) -> Option<&'c Text> {
+        let used = |texts: &'c [Text]| {
+            let is_used =
+                |text: &&Text| self.numbers.fill(text).is_ok_and(|line| !line.trim().is_empty());
+            Vec::from_iter(texts.iter().filter(is_used))
+        };
+        match Vec::from_iter(path.iter().map(String::as_str))[..] {
+            ["settings", key] => change.settings.get(key),
+            ["clients", id, "start"] => change.starts.get(id),
+            ["clients", id, "program", line] => {
+                used(change.programs.get(id)?).into_iter().nth(line.parse().ok()?)
+            }
+            ["edits", index] => used(&change.edits)
+                .into_iter()
+                .nth_back(edits.checked_sub(index.parse::<usize>().ok()? + 1)?),
+            _ => None,
+        }
     }
 
     fn lines(&self, texts: &[Text]) -> Result<Vec<String>, Mistake> {

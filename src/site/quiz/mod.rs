@@ -7,5 +7,4 @@ mod instance;
 mod numbers;
 
 pub(crate) use answer_key::{ANSWER_KEY, answer_key};
-pub(crate) use bank::is_meant;
 pub use bank::{Bank, BlindScores};

@@ -2,6 +2,9 @@
 
 mod answers;
 mod attack;
+mod author;
+mod authors_site;
+mod changed_names;
 mod check;
 mod commands;
 mod file_kinds;

@@ -140,7 +140,8 @@ fn in_terms_and_in_a_course() {
     // The built-in course has chapters, and an author's may have groups instead.
     let groups = "\n[[groups]]\ntitle = \"Mine\"\ncompact = true\nlessons = [\"herd\"]\n";
     let course = include_str!("../../../lessons/course.toml").replace("\r\n", "\n") + groups;
-    let flaws = unreported("course.toml", &course, ["", ""], usual_or_full(7, 1));
+    let flaws =
+        unreported("course.toml", &course, ["built_in_lessons = true\n", ""], usual_or_full(7, 1));
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }
 

@@ -27,7 +27,7 @@ fn parsed(text: &str) -> Lesson {
 
 fn hints(text: &str) -> String {
     let draft = lesson::draft_of_bytes("lesson.md", text.as_bytes());
-    draft.notes.iter().map(|note| format!("{note}\n")).collect()
+    draft.notes.iter().chain(&draft.advice).map(|note| format!("{note}\n")).collect()
 }
 
 #[test]

@@ -41,17 +41,31 @@ pub fn card_picture_file(lesson: &Lesson) -> String {
 impl CardPicture {
     /// The SVG file. A run that lacks the subject, such as a queue, gets its timing diagram.
     pub(crate) fn draw(&self, lesson: &Lesson) -> String {
+        let Some(run) = self.run(lesson) else { return canvas::svg([]) };
+        self.subject_in(&run).unwrap_or_else(|| timing::card_svg(&run))
+    }
+
+    /// Whether the lesson's run has the subject.
+    pub(crate) fn fits(&self, lesson: &Lesson) -> bool {
+        matches!(self.shows, Subject::Timeline)
+            || self.run(lesson).is_some_and(|run| self.subject_in(&run).is_some())
+    }
+
+    fn run(&self, lesson: &Lesson) -> Option<Run> {
         let chosen = self.variant.as_ref().and_then(|variant| run_of(lesson, variant));
-        let Some(run) = chosen.or_else(|| telling_run(lesson)) else { return canvas::svg([]) };
+        chosen.or_else(|| telling_run(lesson))
+    }
+
+    fn subject_in(&self, run: &Run) -> Option<String> {
         let marks = match self.shows {
             Subject::Timeline => None,
-            Subject::Tokens => subjects::tokens(&run),
-            Subject::Commands => subjects::commands(&run),
-            Subject::Queue => subjects::queue(&run, self.entry.as_deref().unwrap_or("entry")),
-            Subject::Quorum => subjects::quorum(&run),
-            Subject::Versions => subjects::versions(&run),
+            Subject::Tokens => subjects::tokens(run),
+            Subject::Commands => subjects::commands(run),
+            Subject::Queue => subjects::queue(run, self.entry.as_deref().unwrap_or("entry")),
+            Subject::Quorum => subjects::quorum(run),
+            Subject::Versions => subjects::versions(run),
         };
-        marks.map_or_else(|| timing::card_svg(&run), canvas::svg)
+        marks.map(canvas::svg)
     }
 }
 
@@ -74,14 +88,14 @@ fn telling_run(lesson: &Lesson) -> Option<Run> {
 #[cfg(test)]
 mod tests {
     use crate::folder::Folder;
-    use crate::{index_page, lessons};
+    use crate::{lessons, material};
 
     /// A changed run could silently turn a subject into a timing diagram.
     #[test]
     fn each_picture_of_the_core_shows_its_subject() {
         let folder = Folder::Disk(concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons").into());
         let (course, lessons) =
-            (index_page::course(&folder).unwrap(), lessons::read(&folder).unwrap());
+            (material::course(&folder).unwrap(), lessons::read(&folder).unwrap());
         for (id, words) in [
             ("lease-expiration", " lock expires<"),
             ("fencing-tokens", ">token 41<"),

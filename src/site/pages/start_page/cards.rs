@@ -106,13 +106,11 @@ pub fn lesson_link(lesson: &Lesson, present: bool) -> Element {
     tag("a", "", []).with("href", href).with("data-lesson", &lesson.id)
 }
 
-pub fn hand_out_link(lesson: &Lesson) -> Element {
-    labelled(tag("a", "", []).with("href", worksheet_file(lesson)), "Hand-out", lesson)
-}
-
-pub fn teacher_link(lesson: &Lesson) -> Element {
-    let link = tag("a", "", []).with("href", format!("lessons/{}-teacher.html", lesson.id));
-    labelled(link, TEACHER, lesson)
+/// The links to a lesson's hand-out and, if the site has it, to its teacher's sheet.
+pub fn class_links(lesson: &Lesson) -> impl Iterator<Item = Element> {
+    let sheet = labelled(link_to(&format!("lessons/{}-teacher.html", lesson.id)), TEACHER, lesson);
+    let hand_out = labelled(link_to(&worksheet_file(lesson)), "Hand-out", lesson);
+    [hand_out].into_iter().chain(lesson.has_teacher_sheet().then_some(sheet))
 }
 
 /// Many links share their text, so a screen reader also gets the lesson's title.

@@ -5,8 +5,8 @@ use lockscope_documents::prose::tag;
 use lockscope_lesson::Lesson;
 
 use super::cards::{
-    card, hand_out_link, length, lesson_card, lesson_row, link_to, minutes, section, teacher_link,
-    tool_card, view_with_heading, with_picture,
+    card, class_links, length, lesson_card, lesson_row, link_to, minutes, section, tool_card,
+    view_with_heading, with_picture,
 };
 use super::{cases, challenges};
 use crate::pages::areas::Areas;
@@ -74,7 +74,6 @@ pub fn path_view(path: &LearningPath, lessons: &[&Lesson], tools: &[Tool]) -> El
 }
 
 fn class_card(lesson: &Lesson) -> Element {
-    card(with_picture(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson])).holding(
-        [hand_out_link(lesson), teacher_link(lesson)].map(|a| a.with("class", "card-more")),
-    )
+    card(with_picture(lesson, true), &lesson.title, &lesson.hook, minutes(&[lesson]))
+        .holding(class_links(lesson).map(|a| a.with("class", "card-more")))
 }

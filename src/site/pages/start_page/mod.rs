@@ -59,13 +59,6 @@ pub(crate) fn start_page_of(
     views.extend(challenges::view(course, areas));
     views.extend(paths.iter().map(|path| groups::path_view(path, &lessons, areas.tools)));
     views.push(cases::view(course, &cases));
-    views.push(teachers::view(
-        course,
-        &paths,
-        &listed,
-        &cases,
-        areas.problems,
-        &course.unknown_lessons(areas.lessons),
-    ));
+    views.push(teachers::view(course, &paths, &listed, &cases, areas));
     views.iter().map(html).collect()
 }

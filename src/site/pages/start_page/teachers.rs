@@ -7,32 +7,32 @@ use lockscope_lesson::Lesson;
 use lockscope_problem::Problem;
 
 use super::cards::{
-    card, hand_out_link, labelled, lesson_link, link_to, section, teacher_link, title_link,
-    view_with_heading,
+    card, class_links, labelled, lesson_link, link_to, section, title_link, view_with_heading,
 };
 use super::groups::path_card;
+use crate::pages::areas::Areas;
 use crate::pages::course::{Course, LearningPath};
 use crate::pages::course_map::{ClassPlan, PlanStep};
 
 const LEAD: &str = "Everything runs in a browser, with no accounts. A clicker or Page Down leads through whatever you present.";
-const MATERIAL_LEAD: &str = "The hand-out has two pages of questions for students. The teacher’s \
-    sheet has what to say, and the answers. “Read and print” is the whole lesson as text.";
+const MATERIAL_LEAD: &str = "The hand-out has two pages of questions for students.";
+const SHEET_LEAD: &str = " The teacher’s sheet has what to say, and the answers.";
+const READ_LEAD: &str = "“Read and print” is the whole lesson as text.";
 const PRESENT: &str = "Present";
 const READ: &str = "Read and print";
 
-/// `absent` has the ids that the course names, but the site lacks.
+/// `lessons` are the listed ones.
 pub fn view(
     course: &Course,
     paths: &[&LearningPath],
     lessons: &[&Lesson],
     cases: &[&Lesson],
-    problems: &[Problem],
-    absent: &[&str],
+    areas: &Areas<'_>,
 ) -> Element {
-    let mut all = lessons.iter().chain(cases);
+    let (mut all, problems) = (areas.lessons.iter(), areas.problems);
     let has_tasks = !problems.is_empty() || all.clone().any(|lesson| !lesson.tasks.is_empty());
     let has_homework = has_tasks && all.all(|lesson| lesson.id != homework::PAGE);
-    let plans = Vec::from_iter(course.plans.iter().filter(|plan| !plan.needs_any_of(absent)));
+    let plans = &course.plans;
     let is_in_a_plan = |path: &LearningPath| {
         let mut steps = plans.iter().flat_map(|plan| &plan.steps);
         steps.any(|step| step.page == Some(format!("#/path/{}", path.id)))
@@ -45,7 +45,7 @@ pub fn view(
     );
     view_with_heading("/teachers", "For teachers", LEAD)
         .holding((!plans.is_empty()).then(|| {
-            tag("div", "class-plans", plans.iter().map(|own| plan(own, lessons, problems)))
+            tag("div", "class-plans", plans.iter().map(|own| plan(own, areas.lessons, problems)))
         }))
         .holding(section("For a class", "cards", in_class.map(|path| path_card(path, lessons))))
         .holding(homework_section().filter(|_| has_homework))
@@ -53,7 +53,7 @@ pub fn view(
         .holding(cases)
 }
 
-fn plan(plan: &ClassPlan, lessons: &[&Lesson], problems: &[Problem]) -> Element {
+fn plan(plan: &ClassPlan, lessons: &[Lesson], problems: &[Problem]) -> Element {
     let steps = plan.steps.iter().map(|step| {
         let address = step.page.clone().or_else(|| homework_link(step, lessons, problems));
         let title = match address {
@@ -67,7 +67,7 @@ fn plan(plan: &ClassPlan, lessons: &[&Lesson], problems: &[Problem]) -> Element 
 }
 
 /// The link that students get for a step's homework. `None` if the site has none of its tasks.
-fn homework_link(step: &PlanStep, lessons: &[&Lesson], problems: &[Problem]) -> Option<String> {
+fn homework_link(step: &PlanStep, lessons: &[Lesson], problems: &[Problem]) -> Option<String> {
     let item = |name: &String| match name.split_once('.') {
         None => {
             problems.iter().any(|problem| problem.id == *name).then(|| Item::Problem(name.clone()))
@@ -87,8 +87,9 @@ fn homework_link(step: &PlanStep, lessons: &[&Lesson], problems: &[Problem]) -> 
 fn material(course: &Course, lessons: &[&Lesson]) -> Option<Element> {
     let list =
         |lessons: Vec<&Lesson>| tag("ol", "material", lessons.into_iter().map(lesson_material));
-    let mut parts =
-        vec![text_tag("h2", "", "Material"), text_tag("p", "problems-lead", MATERIAL_LEAD)];
+    let sheets = if course.teacher_sheets == Some(false) { "" } else { SHEET_LEAD };
+    let lead = text_tag("p", "problems-lead", format!("{MATERIAL_LEAD}{sheets} {READ_LEAD}"));
+    let mut parts = vec![text_tag("h2", "", "Material"), lead];
     let (mut rest, chapters) = (lessons.to_vec(), course.chapters_among(lessons));
     for (number, (chapter, core)) in (1..).zip(&chapters) {
         let own = [&core.id].into_iter().chain(&chapter.lessons).filter_map(|id| {
@@ -109,7 +110,7 @@ fn material(course: &Course, lessons: &[&Lesson]) -> Option<Element> {
 
 fn lesson_material(lesson: &Lesson) -> Element {
     let summary = labelled(tag("summary", "", []), "Material", lesson);
-    let links = tag("div", "", [hand_out_link(lesson), teacher_link(lesson), text_link(lesson)]);
+    let links = tag("div", "", class_links(lesson).chain([text_link(lesson)]));
     row(lesson).holding([
         labelled(lesson_link(lesson, true), PRESENT, lesson),
         tag("details", "", [summary, links]),

@@ -35,7 +35,7 @@ const PICTURE: (i32, i32) = (390, 380);
 /// The page.
 ///
 /// # Errors
-/// The file names a lesson, a run or a word that does not exist.
+/// The file names a lesson or a run that does not exist.
 pub fn advisor_page(
     advisor: &Advisor,
     lessons: &[Lesson],
@@ -44,7 +44,7 @@ pub fn advisor_page(
     let writer = Writer { advisor, lessons };
     let mut main = tag("main", "tool advisor", [writer.jobs()]);
     for question in &advisor.questions {
-        main.children.push(writer.question(question)?);
+        main.children.push(writer.question(question));
     }
     for design in &advisor.designs {
         main.children.push(writer.design(design)?);
@@ -92,19 +92,18 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     /// An element whose text has a span for each name between braces.
-    fn filled(&self, name: &'static str, class: &str, text: &str) -> Result<Element, String> {
+    fn filled(&self, name: &'static str, class: &str, text: &str) -> Element {
         let (mut element, mut rest) = (tag(name, class, []), text);
         while let Some((before, (word, after))) =
             rest.split_once('{').and_then(|(a, b)| Some((a, b.split_once('}')?)))
         {
-            let usual =
-                self.advisor.words.get(word).ok_or_else(|| format!("`[words]` lacks `{word}`"))?;
+            let usual = self.advisor.words.get(word).map_or("", String::as_str);
             element
                 .children
                 .extend([plain(before), text_tag("span", "", usual).with("data-word", word)]);
             rest = after;
         }
-        Ok(element.holding([plain(rest)]))
+        element.holding([plain(rest)])
     }
 
     fn jobs(&self) -> Element {
@@ -144,32 +143,28 @@ impl Writer<'_> {
         .with("data-question", "job")
     }
 
-    fn question(&self, question: &Question) -> Result<Element, String> {
+    fn question(&self, question: &Question) -> Element {
         let hints = self.advisor.jobs.iter().filter_map(|job| {
             Some(text_tag("p", "note", job.hints.get(&question.id)?).with("data-job", &job.id))
         });
         let answers = question.answers.iter().map(|answer| choice(&answer.id, &answer.text));
         let top = [
             tag("p", "kicker", []),
-            heading(self.filled("h1", "asks", &question.text)?),
+            heading(self.filled("h1", "asks", &question.text)),
             text_tag("p", "lead", &question.why),
         ];
         let section =
             tag("section", "", top).holding(hints).holding([tag("ul", "choices", answers)]);
-        Ok(section.with("data-question", &question.id).with("hidden", ""))
+        section.with("data-question", &question.id).with("hidden", "")
     }
 
     /// A remaining risk links to the run that shows it.
     fn claim(&self, design: &Design, claim: &Claim) -> Result<Element, String> {
-        if claim.may.is_none() {
-            return self.filled("span", "", &claim.text);
-        }
-        let scenario = design
-            .scenario
-            .as_ref()
-            .ok_or_else(|| format!("the design `{}` needs a `scenario`", design.id))?;
+        let Some(scenario) = design.scenario.as_ref().filter(|_| claim.may.is_some()) else {
+            return Ok(self.filled("span", "", &claim.text));
+        };
         let run = format!("{scenario}/{}", claim.variant.as_deref().unwrap_or(BASE));
-        Ok(self.filled("a", "", &claim.text)?.with("href", LessonRun::of(self.lessons, &run)?.href))
+        Ok(self.filled("a", "", &claim.text).with("href", LessonRun::of(self.lessons, &run)?.href))
     }
 
     fn statement(&self, design: &Design) -> Result<Element, String> {
@@ -198,8 +193,8 @@ impl Writer<'_> {
         Ok(all)
     }
 
-    fn sample(&self, code: &Code) -> Result<Element, String> {
-        let says = code.says.as_ref().map(|says| self.filled("p", "", says)).transpose()?;
+    fn sample(&self, code: &Code) -> Element {
+        let says = code.says.as_ref().map(|says| self.filled("p", "", says));
         let text = code.text.as_ref().map(|text| text_tag("pre", "", text.trim_end()));
         let manual = code.manual.as_ref().map(|address| {
             let link = text_tag("a", "", MANUAL).with("href", address);
@@ -207,25 +202,20 @@ impl Writer<'_> {
         });
         let (frame, title) = if code.folded { ("details", "summary") } else { ("div", "h2") };
         let parts = [Some(text_tag(title, "", &code.title)), says, text, manual];
-        Ok(tag(frame, "", parts.into_iter().flatten()).with("data-when", json!(code.when)))
+        tag(frame, "", parts.into_iter().flatten()).with("data-when", json!(code.when))
     }
 
     /// The design's code, and its folded sources.
-    fn code(&self, design: &Design) -> Result<Element, String> {
+    fn code(&self, design: &Design) -> Element {
         let samples = design.code.iter().map(|code| self.sample(code));
-        let samples = samples.collect::<Result<Vec<_>, _>>()?;
-        Ok(tag("div", "design-code", samples).holding(self.sources(&design.sources)?))
+        tag("div", "design-code", samples).holding(self.sources(&design.sources))
     }
 
-    fn sources(&self, names: &[String]) -> Result<Option<Element>, String> {
-        let mut list = tag("ul", "", []);
-        for name in names {
-            let source = self.advisor.sources.get(name);
-            let source = source.ok_or_else(|| format!("`[sources]` lacks `{name}`"))?;
-            list.children.push(text_tag("li", "", source));
-        }
+    fn sources(&self, names: &[String]) -> Option<Element> {
+        let sources = names.iter().filter_map(|name| self.advisor.sources.get(name));
+        let list = tag("ul", "", sources.map(|source| text_tag("li", "", source)));
         let sources = tag("details", "cited", [text_tag("summary", "", "Sources"), list]);
-        Ok((!names.is_empty()).then_some(sources))
+        (!names.is_empty()).then_some(sources)
     }
 
     fn lesson_links(&self, ids: &[String]) -> Result<Option<Element>, String> {
@@ -239,17 +229,17 @@ impl Writer<'_> {
 
     fn advice(&self, limit: &Limit) -> Result<Element, String> {
         let points = limit.advice.iter().map(|point| self.filled("li", "", point));
-        let points = tag("ul", "", points.collect::<Result<Vec<_>, _>>()?);
-        Ok(tag("div", "advice", [points])
+        Ok(tag("div", "advice", [tag("ul", "", points)])
             .holding(self.lesson_links(&limit.lessons)?)
-            .holding(self.sources(&limit.sources)?))
+            .holding(self.sources(&limit.sources)))
     }
 
     /// The cases of these limits, each with its folded advice.
     fn near(&self, title: &str, ids: &[String]) -> Result<Option<Element>, String> {
         let mut near = tag("div", "near", [text_tag("h2", "", title)]);
-        for id in ids {
-            let limit = self.advisor.limit(id)?;
+        for limit in
+            ids.iter().filter_map(|id| self.advisor.limits.iter().find(|one| one.id == *id))
+        {
             let title = tag("p", "", [text_tag("strong", "", &limit.title)]);
             let parts = [text_tag("summary", "", &limit.case), title, self.advice(limit)?];
             near.children.push(tag("details", "", parts));
@@ -272,12 +262,12 @@ impl Writer<'_> {
         let top = [
             text_tag("p", "kicker", "Your design"),
             heading(text_tag("h1", "", &design.title)),
-            self.filled("p", "lead", &design.summary)?,
+            self.filled("p", "lead", &design.summary),
             tag("ul", "todo note", []).with("hidden", ""),
         ];
         let outcome = [
             self.statement(design)?,
-            self.code(design)?,
+            self.code(design),
             self.example("A run of this design", &design.shown)?,
             self.example("A run of the cheaper choice", &design.cheaper)?,
         ];

@@ -5,7 +5,8 @@ use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 use serde::Deserialize;
 
-use super::lesson_run::LessonRun;
+use super::lesson_run::{LessonRun, check_runs};
+use crate::names::{Entry, Names};
 
 const DESIGN: &str = "Design";
 
@@ -36,8 +37,15 @@ struct Cell {
 }
 
 impl Comparison {
-    pub fn has_row(&self, id: &str) -> bool {
-        self.rows.iter().any(|row| row.id == id)
+    /// Checks the `table` as it is written.
+    pub(super) fn check(table: Entry<'_>, names: &mut Names<'_>, lessons: &[Lesson]) {
+        names.once(&table.all("rows.id"));
+        check_runs(names, table.all("rows.cells.run"), lessons);
+        for row in table.all("rows") {
+            if row.all("cells").len() != table.all("columns").len() {
+                names.wrong(row, "this row needs one cell for each column");
+            }
+        }
     }
 
     /// The table. A cell that has a run links to it.
@@ -51,9 +59,6 @@ impl Comparison {
     }
 
     fn row(&self, row: &Row, lessons: &[Lesson]) -> Result<Element, String> {
-        if row.cells.len() != self.columns.len() {
-            return Err(format!("the row `{}` needs one cell for each column", row.id));
-        }
         let class = if row.extra { "extra-row" } else { "" };
         let mut line = tag("tr", class, [text_tag("th", "", &row.title).with("scope", "row")]);
         for (cell, column) in row.cells.iter().zip(&self.columns) {

@@ -1,12 +1,12 @@
 //! The format of `interview.toml`: an interviewer's questions, each with a model answer.
 
 use lockscope_lesson::{Lesson, Level};
-use lockscope_problem::Problem;
 use serde::Deserialize;
 
 use super::comparison::Comparison;
 use super::lesson_run::lesson_named;
 use super::whiteboard::Whiteboard;
+use crate::names::{self, Entry, Names};
 
 /// The interview room's content.
 #[derive(Clone, Debug, Deserialize)]
@@ -91,47 +91,25 @@ impl Interview {
     /// Parses the file, and checks it against the lessons.
     ///
     /// # Errors
-    /// The first mistake.
+    /// The mistakes, one to a line.
     pub fn parse(text: &str, lessons: &[Lesson]) -> Result<Interview, String> {
         let interview: Interview =
             lockscope_lesson::read_toml(text).map_err(|error| error.to_string())?;
-        for (index, question) in interview.questions.iter().enumerate() {
-            let wrong = |why: &str| format!("in the question `{}`: {why}", question.id);
-            let lesson = lesson_named(lessons, &question.lesson).map_err(|why| wrong(&why))?;
-            question.check_second_step(lesson).map_err(|why| wrong(&why))?;
-            if question.points.is_empty() || question.follow_ups.is_empty() {
-                return Err(wrong("expected at least one point and one follow-up"));
+        names::check(text, |top, names| {
+            let ids = top.all("questions.id");
+            names.once(&ids);
+            names.once(&top.all("tonight"));
+            names.among(top.all("tonight"), "question", &ids);
+            for question in top.all("questions") {
+                check_question(question, names, lessons);
             }
-            if interview.questions[..index].iter().any(|earlier| earlier.id == question.id) {
-                return Err(wrong("an earlier question has the same id"));
+            let diagrams = interview.sheet.iter().flat_map(|sheet| &sheet.diagrams);
+            for (diagram, written) in diagrams.zip(top.all("sheet.diagrams")) {
+                diagram.check(written, names, lessons);
             }
-        }
-        for (index, id) in interview.tonight.iter().enumerate() {
-            if interview.question(id).is_none() {
-                return Err(format!("in `tonight`: there is no question `{id}`"));
-            }
-            if interview.tonight[..index].contains(id) {
-                return Err(format!("in `tonight`: found `{id}` twice"));
-            }
-        }
+            top.get("sheet.table").inspect(|table| Comparison::check(*table, names, lessons));
+        })?;
         Ok(interview)
-    }
-
-    /// Checks the problems that the questions name.
-    ///
-    /// # Errors
-    /// The first problem that does not exist.
-    pub fn with_problems(self, problems: &[Problem]) -> Result<Interview, String> {
-        for question in &self.questions {
-            let is_missing = |id: &&String| problems.iter().all(|problem| problem.id != **id);
-            if let Some(id) = question.problem.as_ref().filter(is_missing) {
-                return Err(format!(
-                    "in the question `{}`: there is no problem `{id}`",
-                    question.id
-                ));
-            }
-        }
-        Ok(self)
     }
 
     /// The questions for tonight, and the others.
@@ -145,16 +123,16 @@ impl Interview {
     }
 }
 
-impl Question {
-    fn check_second_step(&self, lesson: &Lesson) -> Result<(), String> {
-        match (&self.problem, &self.part) {
-            (_, Some(id)) if !lesson.beats.iter().any(|part| part.id == *id) => {
-                Err(format!("its lesson has no part `{id}`"))
-            }
-            (None, None) if lesson.task(Level::Help).is_none() => {
-                Err("its lesson needs a task with `level = \"help\"`".into())
-            }
-            _ => Ok(()),
-        }
+fn check_question(question: Entry<'_>, names: &mut Names<'_>, lessons: &[Lesson]) {
+    if question.get("points").is_none() || question.get("follow_ups").is_none() {
+        names.wrong(question, "expected at least one point and one follow-up");
+    }
+    let Some(id) = question.get("lesson") else { return };
+    let Some(lesson) = names.keep(id, lesson_named(lessons, id.text)) else { return };
+    if let Some(part) = question.get("part") {
+        names.find(part, "part", &lesson.beats, |beat| &beat.id);
+    } else if question.get("problem").is_none() && lesson.task(Level::Help).is_none() {
+        let why = "this lesson needs a task with `level = \"help\"`, or the question a `part` or a `problem`";
+        names.wrong(id, why);
     }
 }

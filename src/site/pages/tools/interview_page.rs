@@ -18,20 +18,11 @@ const TITLE: &str = "Interview";
 const ABOUT: &str = "Answer a question aloud, show it in the simulator, and compare with a model answer. A weak answer comes back until it is complete.";
 const SPOKEN: &str = "Answer aloud";
 
-/// The room.
+/// The room, with a study plan that links to the site's other pages.
 ///
 /// # Errors
 /// A question names a lesson that does not exist.
 pub fn interview_page(
-    interview: &Interview,
-    lessons: &[Lesson],
-    shell: &Shell<'_>,
-) -> Result<String, String> {
-    room_with_plan(interview, &Plan::default(), lessons, shell)
-}
-
-/// Like [`interview_page`], with a study plan that links to the site's other pages.
-pub fn room_with_plan(
     interview: &Interview,
     plan: &Plan,
     lessons: &[Lesson],
@@ -162,8 +153,10 @@ fn model_answer(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
     ];
     let mut section =
         tag("section", "model-answer", parts).holding(sources).with("id", &question.id);
-    if let Some(problem) = &question.problem {
-        let address = format!("lessons/{}.html#question={}", page_id(problem), question.id);
+    if let Some(problem) = &question.problem
+        && let Some(page) = plan.problem_page(problem)
+    {
+        let address = format!("{page}#question={}", question.id);
         section = section.with("data-problem", address).with("data-problem-id", page_id(problem));
     }
     if question.judgement {

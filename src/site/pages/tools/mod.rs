@@ -4,6 +4,7 @@
 //! HTML, and a small script shows one part at a time.
 
 mod advisor;
+mod advisor_check;
 mod advisor_page;
 mod cheat_sheet;
 mod comparison;
@@ -20,8 +21,7 @@ pub use advisor_page::advisor_page;
 pub use cheat_sheet::cheat_sheet;
 pub(crate) use cheat_sheet::{CHEAT_SHEET, MODEL_ANSWERS, model_answers};
 pub use interview::Interview;
-pub use interview_page::interview_page;
-pub(crate) use interview_page::room_with_plan;
+pub(crate) use interview_page::interview_page;
 pub(crate) use lesson_run::lesson_named;
 pub(crate) use plan::Plan;
 pub use scenario_page::sandbox_page;

@@ -1,12 +1,14 @@
 //! The plan for the evening before an interview. `static/plan.js` adds the candidate's progress.
 
+use std::sync::Arc;
+
 use lockscope_diagram::Element;
 use lockscope_documents::prose::{plain, tag, text_tag};
-use lockscope_lesson::Lesson;
-use lockscope_problem::Problem;
+use lockscope_lesson::quiz::QUIZ;
 use lockscope_state::problem::page_id;
 
 use super::cheat_sheet::CHEAT_SHEET;
+use crate::contents::Contents;
 use crate::pages::article_paths::{ARTICLE, WALK_THROUGH};
 use crate::pages::course::{Course, Tool};
 
@@ -19,16 +21,12 @@ const FENCING_PROBLEM: &str = "pause";
 /// sheet.
 #[derive(Default)]
 pub struct Plan {
-    has_articles: bool,
-    has_quiz: bool,
-    has_advisor: bool,
+    site: Option<Arc<Contents>>,
     /// The ids of the lessons that lead to the interview room.
     core: Vec<String>,
     core_minutes: u32,
     /// The address of further lessons: the course's chapters, or else its path for candidates.
     more_lessons: Option<String>,
-    /// The page of the problem to solve.
-    problem: Option<String>,
 }
 
 /// One line of the plan.
@@ -42,45 +40,30 @@ struct Step {
 }
 
 impl Plan {
-    pub fn of(
-        course: &Course,
-        lessons: &[Lesson],
-        tools: &[Tool],
-        has_articles: bool,
-        has_quiz: bool,
-    ) -> Plan {
-        let lessons = Vec::from_iter(lessons);
+    pub fn of(course: &Course, site: &Arc<Contents>) -> Plan {
+        let lessons = Vec::from_iter(&site.lessons);
         let core = course.groups.iter().find(|group| group.then == Some(Tool::Interview));
         let core = core.map(|group| group.among(&lessons)).unwrap_or_default();
         let mut paths = course.paths.iter().filter(|path| !path.required(&lessons).is_empty());
         let path = paths.find(|path| path.door == Some(Tool::Interview));
         let chapters = course.chapters_among(&lessons).first().map(|_| "#/lessons".into());
         Plan {
-            has_articles,
-            has_quiz,
-            has_advisor: tools.contains(&Tool::Advisor),
+            site: Some(site.clone()),
             core_minutes: core.iter().map(|lesson| lesson.minutes).sum(),
             core: core.iter().map(|lesson| lesson.id.clone()).collect(),
             more_lessons: chapters.or(path.map(|path| format!("#/path/{}", path.id))),
-            problem: None,
         }
     }
 
-    /// Adds the step in which the candidate writes a fenced lock, if the site has that problem.
-    #[must_use]
-    pub(crate) fn with_problem(self, problems: &[Problem]) -> Plan {
-        let problem = problems.iter().find(|problem| problem.id == FENCING_PROBLEM);
-        Plan {
-            problem: problem.map(|problem| format!("lessons/{}.html", page_id(&problem.id))),
-            ..self
-        }
-    }
-
-    /// Whether `address` points to an article or to the advisor, and the site has that page.
+    /// Whether the site has the page that `address` leads to.
     pub(super) fn has_page(&self, address: &str) -> bool {
-        let page = address.split('#').next().unwrap_or_default();
-        self.has_articles && [ARTICLE, WALK_THROUGH].contains(&page)
-            || self.has_advisor && page == Tool::Advisor.page()
+        self.site.as_ref().is_some_and(|site| site.has_page(address))
+    }
+
+    /// The page of the problem with this id, if the site has that problem.
+    pub(super) fn problem_page(&self, id: &str) -> Option<String> {
+        let has_it = self.site.as_ref()?.problems.iter().any(|problem| problem == id);
+        has_it.then(|| format!("lessons/{}.html", page_id(id)))
     }
 
     /// The plan's heading, its list of steps, and a row with the *Next* button and further links.
@@ -99,7 +82,9 @@ impl Plan {
             .more_lessons
             .iter()
             .map(|route| link("More lessons", &format!("index.html{route}")));
-        let advisor = self.has_advisor.then(|| link(Tool::Advisor.title(), Tool::Advisor.page()));
+        let advisor = self
+            .has_page(Tool::Advisor.page())
+            .then(|| link(Tool::Advisor.title(), Tool::Advisor.page()));
         let links = further.chain(advisor).chain([link("Save my work", "lessons/my-work.html")]);
         [
             tag("h2", "", [plain("The plan for tonight")]),
@@ -119,12 +104,16 @@ impl Plan {
             let about = format!("Break each lock yourself. {} min", self.core_minutes);
             step("lessons", "Take the core lessons", &about, &format!("lessons/{first}.html"))
         });
+        // A lesson with the quiz's id has its address.
+        let is_free = |site: &Arc<Contents>| site.lessons.iter().all(|lesson| lesson.id != QUIZ);
+        let has_quiz =
+            self.has_page("lessons/quiz.html") && self.site.as_ref().is_some_and(is_free);
         let steps = [
-            self.has_articles.then(|| {
+            self.has_page(ARTICLE).then(|| {
                 step("reading", "Read the article", "Leases, fencing and Redlock. 10 min", ARTICLE)
             }),
             core,
-            self.has_quiz.then(|| {
+            has_quiz.then(|| {
                 let about = "Find your wrong beliefs. 10 min";
                 step("quiz", "Take the quiz", about, "lessons/quiz.html")
             }),
@@ -134,11 +123,11 @@ impl Plan {
                 "Compare with a checklist. 3 min each",
                 &format!("#{QUESTIONS}"),
             )),
-            self.has_articles.then(|| {
+            self.has_page(ARTICLE).then(|| {
                 let about = "A walk-through for a senior round. 15 min";
                 step("reading", "Design a lock service", about, WALK_THROUGH)
             }),
-            self.problem.as_ref().map(|page| {
+            self.problem_page(FENCING_PROBLEM).as_ref().map(|page| {
                 step(
                     "problem",
                     "Write a lock that survives a pause",

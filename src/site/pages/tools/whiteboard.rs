@@ -11,6 +11,7 @@ use lockscope_lesson::{Lesson, anchor};
 use serde::Deserialize;
 
 use super::lesson_run::LessonRun;
+use crate::names::{Entry, Names};
 
 /// Three diagrams of this width fit across a sheet of A4, with letters of 9 pt.
 const WIDTH: usize = 224;
@@ -69,12 +70,25 @@ struct PlacedRow {
 }
 
 impl Whiteboard {
+    /// Checks the diagram, which `written` is in the file, against its run.
+    pub(super) fn check(&self, written: Entry<'_>, names: &mut Names<'_>, lessons: &[Lesson]) {
+        let run = LessonRun::of(lessons, &self.run);
+        let Some(LessonRun { run, .. }) = names.keep(written.get("run").unwrap_or(written), run)
+        else {
+            return;
+        };
+        for node in written.all("lanes.nodes") {
+            names.find(node, "node", &run.names().nodes, |node| &node.id);
+        }
+        for (row, entry) in self.rows.iter().zip(written.all("rows")) {
+            names.keep(entry.get("at").unwrap_or(entry), self.place(row, &run));
+        }
+    }
+
     /// The title, the diagram and the algorithm's steps.
     pub fn figure(&self, lessons: &[Lesson]) -> Result<Element, String> {
         let LessonRun { run, href } = LessonRun::of(lessons, &self.run)?;
-        let placed = self.rows.iter().map(|row| {
-            self.place(row, &run).map_err(|why| format!("in the row “{}”: {why}", row.words))
-        });
+        let placed = self.rows.iter().map(|row| self.place(row, &run));
         let mut rows: Vec<PlacedRow> = placed.collect::<Result<_, _>>()?;
         rows.sort_by_key(|row| row.event);
         let height = HEAD + ROW * rows.len() + 6;

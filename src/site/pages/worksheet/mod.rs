@@ -22,7 +22,8 @@ use crate::terms::Term;
 /// The folder of the hand-outs in a site.
 pub const HAND_OUTS: &str = "handouts/";
 pub(super) const HAND_OUT: &str = "Hand-out, two pages";
-const NOTE: &str = "Two pages of A4 or Letter. The answers are on the teacher’s sheet.";
+const NOTE: &str = "Two pages of A4 or Letter.";
+const ANSWERS_NOTE: &str = " The answers are on the teacher’s sheet.";
 const HOW_TO_READ: &str = "Time runs downward, and each arrow is a message.";
 const DRAW_NEXT: &str =
     "Draw how the run on the first page goes on. Mark what decides its outcome.";
@@ -165,16 +166,16 @@ pub fn worksheet_page(lesson: &Lesson, terms: &[Term], shell: &Shell<'_>) -> Str
         let front = tag("div", "side", [title, intro]).holding(stop.map(Stop::situation));
         [front.holding(figure).holding(items.next()), tag("div", "side", items)]
     });
-    let link = |words, end| {
-        text_tag("a", "", words).with("href", format!("../lessons/{}{end}", lesson.stem()))
-    };
+    let sheet = lesson.has_teacher_sheet().then(|| {
+        let address = format!("../lessons/{}-teacher.html#hand-out", lesson.stem());
+        text_tag("a", "", "Teacher’s sheet").with("href", address)
+    });
+    let note = format!("{NOTE}{}", if sheet.is_some() { ANSWERS_NOTE } else { "" });
     let print = text_tag("button", "primary", "Print").with("type", "button").with("id", "print");
-    let ways = [
-        print.with("hidden", ""),
-        link("Teacher’s sheet", "-teacher.html#hand-out"),
+    let ways = [print.with("hidden", "")].into_iter().chain(sheet).chain([
         text_tag("a", "", TEACHERS).with("href", format!("{}#/teachers", shell.home)),
-        text_tag("span", "", NOTE),
-    ];
+        text_tag("span", "", note),
+    ]);
     let main = tag("main", "two-pages", [tag("p", "ways screen", ways)]).holding(sides);
     page(shell, &format!("Hand-out: {}", lesson.title), &lesson.hook, main)
 }
