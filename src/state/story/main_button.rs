@@ -140,7 +140,8 @@ impl State {
     fn button_beside_story(&self) -> (String, Action) {
         if self.is_at_start_of_task() {
             let has_opened = self.head().event.is_some() && self.head() == self.opening_of_task();
-            if (has_opened || self.at_end()) && !self.is_homework() {
+            let has_solution = self.task().is_some_and(|(_, task)| !task.hides_solution);
+            if (has_opened || self.at_end()) && !self.is_homework() && has_solution {
                 return (strings::SHOW_SOLUTION.into(), Action::Task(TaskAction::Solve));
             }
         } else if self.story.tasks.level.is_some() && self.at_end() && !self.shows_solution() {

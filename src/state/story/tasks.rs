@@ -76,7 +76,7 @@ impl Tasks {
             solved: vec![false; lesson.tasks.len()],
             // A link cannot say who found the solution that it holds.
             shown_solution: task.is_some_and(|(_, task)| {
-                task.solution.iter().all(|edit| edits.contains(&edit.text))
+                !task.hides_solution && task.solution.iter().all(|edit| edits.contains(&edit.text))
             }),
         }
     }
@@ -116,14 +116,16 @@ impl State {
         self.lesson().task(self.story.tasks.level?)
     }
 
-    /// Whether the task's solution adds such an edit to the run that the task begins with.
+    /// Whether the task's solution adds such an edit to the run that the task begins with. A
+    /// solution that the site lacks may need anything.
     pub fn task_needs(&self, is_such: impl Fn(&Edit) -> bool) -> bool {
         let Some((_, task)) = self.task() else { return false };
         let given = own_edits(self.lesson(), start(self.lesson(), task));
         let nodes =
             Vec::from_iter(self.show().run.names().nodes.iter().map(|node| node.id.as_str()));
         let mut added = task.solution.iter().filter(|edit| !given.contains(&edit.text));
-        added.any(|edit| parse_edit(&edit.text, &nodes).is_ok_and(|edit| is_such(&edit)))
+        task.hides_solution
+            || added.any(|edit| parse_edit(&edit.text, &nodes).is_ok_and(|edit| is_such(&edit)))
     }
 
     /// Whether the task on screen lets the learner change a setting. One that its goal restricts
@@ -318,7 +320,7 @@ impl State {
 
     fn solve(&mut self) {
         let lesson = self.lesson().clone();
-        let Some((_, task)) = self.task() else { return };
+        let Some((_, task)) = self.task().filter(|(_, task)| !task.hides_solution) else { return };
         let (variant, edits) = (start(&lesson, task), &task.solution);
         let edits = edits.iter().map(|e| e.text.clone()).collect();
         self.edit(variant, edits, Some(Micros::ZERO), strings::SOLUTION_SHOWN.into());

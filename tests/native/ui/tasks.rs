@@ -338,3 +338,21 @@ fn a_step_is_done_as_soon_as_its_figure_comes_true() {
     // A is still paused, so the verdict is open.
     assert_eq!([at(15).status(1), at(15).status(2)], [StepStatus::Done; 2]);
 }
+
+#[test]
+fn a_task_whose_solution_the_site_lacks_shows_none_and_counts_the_learners_own() {
+    let mut lesson = lessons().into_iter().find(|lesson| !lesson.tasks.is_empty()).unwrap();
+    let solution = std::mem::take(&mut lesson.tasks[0].solution);
+    lesson.tasks[0].hides_solution = true;
+    let level = Action::Task(TaskAction::Level(Some(lesson.tasks[0].level)));
+    let watched = after(opened(lesson), [level, Action::Playback(PlaybackAction::End)]);
+    assert_ne!(watched.main_button().label, "Show a solution");
+    let pressed = watched.after(Action::Task(TaskAction::Solve));
+    assert!(!pressed.shows_solution() && pressed.edits() == watched.edits());
+    assert!(watched.task_needs(|edit| edit.setting().is_some()));
+    let edits = solution.into_iter().filter(|edit| !watched.edits().contains(&edit.text));
+    let actions = edits.map(|edit| Action::Edit(EditAction::Add(edit.text)));
+    assert!(
+        after(watched.clone(), actions.chain([Action::Playback(PlaybackAction::End)])).has_solved()
+    );
+}

@@ -82,6 +82,8 @@ fn class_links(state: &State) -> Html {
         if state.current.own_file().is_none() && site::is_built(&stem) && !state.is_sandbox() {
             if state.lesson().report.is_none() {
                 { link(format!("handouts/{stem}.html"), strings::HAND_OUT) }
+            }
+            if state.lesson().has_teacher_sheet() {
                 { link(format!("lessons/{stem}-teacher.html"), strings::TEACHER) }
             }
             { link(format!("lessons/{stem}.html#read"), strings::READ_AS_TEXT) }

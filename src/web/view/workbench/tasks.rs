@@ -199,7 +199,7 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
         <>
             { hint(state, task) }
             <p class="pair">
-                if open && !state.shows_solution() && !main_solves {
+                if open && !state.shows_solution() && !main_solves && !task.hides_solution {
                     <button type="button" class="quietly" onclick={solve}>
                         { strings::SHOW_SOLUTION }
                     </button>
