@@ -119,7 +119,8 @@ test("a build takes the folder that it runs in, and replaces nothing without a w
   assert.match(await readFile(inSite("index.html"), "utf8"), /<title>My course/);
 
   await writeFile(inSite("style.css"), "mine");
-  assert.match((await build()).stderr, /^[^\n]*style.css was changed after the last build[^\n]*\n$/);
+  await assert.rejects(build(), { code: 2, stderr: /^[^\n]*style.css was changed after the last build[^\n]*\n$/ });
+  assert.equal(await readFile(inSite("style.css"), "utf8"), "mine");
 
   // Version 0.2.0 listed no hashes and wrote no 404.html, so a teacher may have added one.
   await change("my-lessons/site/.lockscope-files", /^404.html.*\n|\t.*/gm, "");
