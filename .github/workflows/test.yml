@@ -56,7 +56,8 @@ jobs:
           # A job builds once, so incremental data would only cost time.
           CARGO_INCREMENTAL: "0"
           LOCKSCOPE_ADDRESS: ${{ inputs.pages-address }}
-          LOCKSCOPE_REPOSITORY: ${{ inputs.pages-address && format('{0}/{1}', github.server_url, github.repository) || '' }}
+          # A fork starts without Issues. "Report a mistake" then offers the text to copy.
+          LOCKSCOPE_REPOSITORY: ${{ inputs.pages-address && github.event.repository.has_issues && format('{0}/{1}', github.server_url, github.repository) || '' }}
       - uses: actions/upload-pages-artifact@v5
         if: inputs.pages-address && matrix.name == 'site'
         with:
