@@ -69,12 +69,17 @@ test("a release without its teacher's sheet is saved, and serves while the host 
   for (host.state of ["down", "failing", "silent"]) await sees("", "Release 2", READY);
 }));
 
-test("a release that cannot be saved shows online, also to a visitor with the worker of 0.2.0", published("plain", async ({ publish, path, host, tab, sees }) => {
+test("a release that cannot be saved shows online, also to a visitor with the worker of 0.2.0", published("plain", async ({ publish, change, path, host, tab, sees }) => {
   const [worker, release] = [path("host/service-worker.js"), /\{"(?:files|id)":.*?"\}\}?(?=[;,](?!"))/];
   const released = await readFile(join(ROOT, "tests/released/service-worker.js"), "utf8");
   await writeFile(worker, released.replace('{ id: "", files: {} }', release.exec(await readFile(worker, "utf8"))[0]));
   await sees("", "Release 1", READY);
-  const publishAltered = (title) => publish(title).then(() => appendFile(path("host/lessons/slow-deposit.json"), " "));
+  async function publishAltered(title) {
+    // Without their hashes, the build does not notice that this test has changed its files.
+    await change("host/.lockscope-files", /\t.*/g, "");
+    await publish(title);
+    await appendFile(path("host/lessons/slow-deposit.json"), " ");
+  }
   await tab.evaluate(() => { navigator.serviceWorker.oncontrollerchange = () => { globalThis.isReplaced = true; }; });
   await publishAltered("Release 2");
   await tab.evaluate(async () => { await (await navigator.serviceWorker.ready).update(); });
