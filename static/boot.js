@@ -8,14 +8,12 @@ import { fetchChunk, fetchFile, loadWorkbenchStyle, logIfUnexpected, startProgra
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
 import { begin, counted, end } from "./pending.js";
+import { forgetDone, isDone, keepLastLesson, keepPlace, markDone, markShown, wasShown } from "./progress.js";
 import { built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, keepFullScreen, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
 import { applyTheme } from "./theme.js";
 import { followStageButtons } from "./stage.js";
 import { canStore, currentStudent, followStudent, lookAtStudent, removeStudent, siteStorage, students, switchStudent } from "./storage.js";
 import { explainTerms, findTerms } from "./terms.js";
-
-const LAST_LESSON_KEY = "lockscope.last-lesson";
-const LAST_PART_KEY = "lockscope.last-part";
 
 const app = document.getElementById("app");
 /** The static part is detached while the program draws. That keeps the DOM small and its ids unique. */
@@ -114,18 +112,22 @@ function printStatic(on) {
   else staticPart.remove();
 }
 
-/** Tells the start page where the reader is, for its button "Go on with". */
-function rememberLesson() {
+/** A framed lesson is not where its reader goes on. */
+const isFramed = window !== window.top;
+
+/** Tells the course's button which lesson the reader is in. An exercise is a detour. */
+function noteLesson() {
   const lesson = lessonOf(currentRoute());
-  if (lesson?.id !== built.lesson || lesson.isOwnFile) return;
-  try {
-    siteStorage().setItem(LAST_LESSON_KEY, lesson.id);
-    const part = new URLSearchParams(lesson.query).get("part");
-    if (part) siteStorage().setItem(LAST_PART_KEY, `#/lesson/${lesson.id}?part=${part}`);
-    else siteStorage().removeItem(LAST_PART_KEY);
-  } catch {
-    // Without storage, the start page works as on a first visit.
-  }
+  const isStory = lesson?.id === built.lesson && !lesson?.isOwnFile && !new URLSearchParams(lesson?.query).has("level");
+  if (isStory && "inCourse" in built && !isFramed) keepLastLesson(lesson.id);
+}
+
+/** The program calls this for each part that the reader comes to. */
+function notePlace(lesson, part) {
+  if (isFramed) return;
+  if (lesson === built.lesson && "inCourse" in built) keepLastLesson(lesson);
+  if ("drawsRound" in built) counted("quiz", import("./quiz.js")).then(({ keepPlaceInRound }) => keepPlaceInRound(part));
+  else keepPlace(lesson, part);
 }
 
 /** A packed lesson. The quiz's file has all questions, and its page makes a lesson of a few. */
@@ -142,6 +144,7 @@ globalThis.lockscope = {
   savePicture: async (name) => (await counted("picture", import("./picture.js"))).savePicture(name),
   urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms, begin, end,
   siteStorage, canStore, currentStudent, students, switchStudent, lookAtStudent, removeStudent,
+  isDone, markDone, forgetDone, wasShown, markShown, notePlace,
   author: () => history.state?.by,
   // The script that loads the program's chunks calls these.
   fetchChunk, logIfUnexpected,
@@ -167,11 +170,7 @@ addEventListener("hashchange", ({ newURL }) => {
   follow();
 });
 if (built.lesson) saveAfterFirstUse();
-// A framed lesson is not where its reader goes on.
-if ("inCourse" in built && window === window.top) {
-  rememberLesson();
-  addEventListener("pagehide", rememberLesson);
-}
+noteLesson();
 
 // Without this, "Report a mistake" names only the page, and not the place in it.
 counted("report", import("./report.js")).catch(() => {});

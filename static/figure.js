@@ -296,7 +296,7 @@ function watchForEnd() {
   const [end, main] = [document.querySelector("#appendix, #sources")?.previousElementSibling, document.querySelector("main")];
   if (!end) return;
   new IntersectionObserver(([{ isIntersecting }]) => {
-    if (isIntersecting) counted("storage", import("./storage.js")).then(({ markAsRead }) => markAsRead(main?.dataset.page ?? ""), () => {});
+    if (isIntersecting) counted("progress", import("./progress.js")).then(({ markAsRead }) => markAsRead(main?.dataset.page ?? ""), () => {});
   }).observe(end);
 }
 

@@ -5,6 +5,7 @@
 
 import { loadAhead } from "./loader.js";
 import { counted } from "./pending.js";
+import * as progress from "./progress.js";
 import { ROOT, built, element, fileUrl, lessonOf, listed, urlOf } from "./site.js";
 import { canStore, currentStudent, siteStorage, students, switchStudent } from "./storage.js";
 
@@ -38,8 +39,6 @@ const SUMMARY = "#/learned";
 const CASES = "#/cases";
 const SEARCH = "#/search";
 const SETTINGS_KEY = "lockscope.settings";
-const LAST_LESSON_KEY = "lockscope.last-lesson";
-const LAST_PART_KEY = "lockscope.last-part";
 const PATH_KEY = "lockscope.path";
 const PLACES_KEY = "lockscope.places";
 
@@ -65,14 +64,17 @@ function tryStorage(access) {
 // ---- Progress ------------------------------------------------------------------------------------------------------
 
 const firstVisitText = startButtons[0]?.textContent;
-const hasMark = (name) => tryStorage(() => siteStorage().getItem(`lockscope.done.${name}`)) === "1";
-const isDone = (card) => hasMark(card.dataset.lesson);
+const summaryLead = views.get(SUMMARY)?.querySelector("hgroup p");
+const endOfCore = summaryLead?.textContent;
+/** A link that names no part, exercise or view leads to where the reader has stopped. */
+const plainLinks = [...home.querySelectorAll("a[data-lesson]:not(.start-button)")].filter((link) => !link.hash);
+const isDone = (card) => progress.isDone(card.dataset.lesson);
 const indexOfLesson = (id) => lessonCards.findIndex((card) => card.dataset.lesson === id);
 const titleOf = (card) => (card.querySelector(".card-title") ?? card.firstChild).textContent;
 
 /** The card of the last opened lesson, or of the next one that is not done. The core comes first. */
 function cardToGoOnWith() {
-  const lastId = tryStorage(() => siteStorage().getItem(LAST_LESSON_KEY));
+  const lastId = progress.lastLesson();
   const unlisted = [...home.querySelectorAll(".unlisted a")].find((one) => one.dataset.lesson === lastId);
   if (unlisted && !isDone(unlisted)) return unlisted;
   const last = indexOfLesson(lastId);
@@ -81,17 +83,16 @@ function cardToGoOnWith() {
   return [...last < 0 ? [] : onward.slice(0, 1), ...coreCards, ...onward, ...lessonCards].find((card) => !isDone(card));
 }
 
-/** The route into the first lesson for a reader who has played its race in the playground, and has not finished it. */
-function routeAfterStory() {
+/** The part of the first lesson that follows its race, for a reader who has played that in the playground. */
+function partAfterStory() {
   const [{ lesson, afterStory } = {}, story] = [startButtons[0]?.dataset, home.querySelector("#playground")?.dataset.story];
-  return afterStory && hasMark(`play.${story}`) && !hasMark(lesson) ? `#/lesson/${lesson}?part=${afterStory}` : undefined;
+  return progress.isDone(`play.${story}`) && !progress.isDone(lesson) ? afterStory : undefined;
 }
 
-/** Where a lesson's link leads: to the part that the reader has reached, if that is known. */
-function routeOf(lesson) {
-  const start = `#/lesson/${lesson}`;
-  const parts = [tryStorage(() => siteStorage().getItem(LAST_PART_KEY)), routeAfterStory()];
-  return parts.find((route) => route?.startsWith(`${start}?`) && !hasMark(lesson)) ?? start;
+/** Where a lesson's link leads: to the part that the reader has reached, unless the lesson is done. */
+function addressOf(lesson) {
+  const part = progress.placeIn(lesson) || (lesson === startButtons[0]?.dataset.lesson && partAfterStory());
+  return urlOf(`#/lesson/${lesson}${part && !progress.isDone(lesson) ? `?part=${part}` : ""}`);
 }
 
 /** Writes a line of progress after an element, in place of the one that was there. */
@@ -128,25 +129,21 @@ function showProgress() {
     const textContent = link.closest(".problems, .challenges") || link.dataset.lesson.startsWith("problem-") ? WORDS.solved : WORDS.done;
     (link.querySelector(".card-facts") ?? link).append(element("span", { className: "card-done", textContent }));
   }
-  for (const link of home.querySelectorAll(".unlisted a")) {
-    link.href = urlOf(`#/lesson/${link.dataset.lesson}`);
-    link.parentElement.hidden = !isDone(link);
-  }
+  for (const link of plainLinks) link.href = addressOf(link.dataset.lesson);
+  for (const link of home.querySelectorAll(".unlisted a")) link.parentElement.hidden = !isDone(link);
   // Without a network, the marks stay as they are.
   if (home.querySelector(".card-facts .card-done")) markMistakes().catch(() => {});
   const challenges = [...home.querySelectorAll(".challenges a")];
   if (challenges.length > 0) showAfter(views.get(CHALLENGES).querySelector("h2"), WORDS.solvedOf(challenges.filter(isDone).length, challenges.length));
   const [card, open] = [cardToGoOnWith(), coreCards.filter((one) => !isDone(one))];
   const minutes = open.reduce((sum, one) => sum + Number(one.dataset.minutes), 0);
-  const left = WORDS.left(coreCards.length - open.length, coreCards.length, minutes) + (!card && routeAfterStory() ? WORDS.afterStory : "");
+  const left = WORDS.left(coreCards.length - open.length, coreCards.length, minutes) + (!card && partAfterStory() ? WORDS.afterStory : "");
   for (const button of startButtons) {
-    button.href = urlOf(routeOf((card ?? button).dataset.lesson));
+    button.href = addressOf((card ?? button).dataset.lesson);
     button.textContent = card ? WORDS.goOn(titleOf(card)) : firstVisitText;
     if (coreCards.length > 0) showAfter(button, left);
   }
-  for (const link of home.querySelectorAll(`[data-minutes][data-lesson="${startButtons[0]?.dataset.lesson}"]`)) {
-    link.href = urlOf(routeAfterStory() ?? `#/lesson/${link.dataset.lesson}`);
-  }
+  if (summaryLead) summaryLead.textContent = open.length > 0 ? left : endOfCore;
 }
 
 // ---- The reader's place --------------------------------------------------------------------------------------------

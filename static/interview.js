@@ -5,10 +5,12 @@ import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { counted } from "./pending.js";
 import { showPlan } from "./plan.js";
+import { isDone } from "./progress.js";
 import { showRevision } from "./revision.js";
 import { applyTheme } from "./theme.js";
 import { canStore, followStudent, siteStorage } from "./storage.js";
 
+const hasSolved = ({ dataset }) => isDone(dataset.problemId);
 const when = (days) => (days === 1 ? "tomorrow" : `in ${days} days`);
 const WORDS = {
   start: "Ask me a question",
@@ -186,14 +188,6 @@ function begin(question) {
   for (const followUp of question?.querySelectorAll("details") ?? []) followUp.open = false;
   seconds = 0;
   showSeconds();
-}
-
-function hasSolved({ dataset }) {
-  try {
-    return Boolean(dataset.problemId && siteStorage().getItem(`lockscope.done.${dataset.problemId}`));
-  } catch {
-    return false;
-  }
 }
 
 function statusOf(review, question) {

@@ -1,8 +1,8 @@
 // Shows how far a candidate has come in the plan for tonight. `src/site/pages/tools/plan.rs` writes its steps.
 
+import { fullRound, hasRead, isDone as isFinished, markAsRead, placeIn } from "./progress.js";
 import { QUIZ, ROUND } from "./revision-rules.js";
 import { loadLearner } from "./revision.js";
-import { hasRead, markAsRead, siteStorage } from "./storage.js";
 
 /**
  * @typedef {{ done: number, all: number }} Count
@@ -18,19 +18,14 @@ const WORDS = {
   next: (/** @type {string} */ step) => `Next: ${step}`,
 };
 
-/** @param {string} lesson */
-function isFinished(lesson) {
-  try {
-    return siteStorage().getItem(`lockscope.done.${lesson}`) === "1";
-  } catch {
-    return false;
-  }
-}
+/** The fragment that leads to where the learner has stopped. */
+const toPlace = (/** @type {string} */ lesson) => (placeIn(lesson) && !isFinished(lesson) ? `#part=${placeIn(lesson)}` : "");
 
-/** The score over the learner's last `ROUND` quiz answers: `done` correct out of `all`. */
+/** The score in the learner's last full round: `done` correct out of `all` answered. */
 async function quizScore() {
-  const { key, guesses } = await loadLearner();
-  const last = guesses.filter(({ work }) => work === QUIZ).slice(-ROUND);
+  const [{ key, guesses }, round] = [await loadLearner(), fullRound()];
+  // Versions up to 0.8.0 kept no round, so the last answers stand for it.
+  const last = guesses.filter(({ work, id }) => work === QUIZ && (round?.includes(id) ?? true)).slice(-ROUND);
   return { done: last.filter(({ id, answer }) => key.questions[QUIZ][id][answer] === null).length, all: last.length };
 }
 
@@ -44,7 +39,8 @@ const counted = (count) => ({ isDone: count.done === count.all, status: WORDS.co
 export async function showPlan(room, questions) {
   const plan = /** @type {HTMLElement} */ (room.querySelector(".plan"));
   const lessons = plan.dataset.lessons?.split(" ") ?? [];
-  const open = lessons.filter((lesson) => !isFinished(lesson));
+  const open = lessons.filter((id) => !isFinished(id));
+  const [lesson, round] = [open[0] ?? lessons[0], fullRound()];
   // If the answer key cannot be loaded, for example offline, show the quiz as not taken.
   const score = await quizScore().catch(() => ({ done: 0, all: 0 }));
   /** @type {Record<string, (page: string) => Progress>} */
@@ -65,7 +61,8 @@ export async function showPlan(room, questions) {
     const { isDone, status } = measures[kind](page);
     step.classList.toggle("is-done", isDone);
     mark.textContent = status;
-    if (kind === "lessons") link.setAttribute("href", `lessons/${open[0] ?? lessons[0]}.html`);
+    if (kind === "lessons") link.setAttribute("href", `lessons/${lesson}.html${toPlace(lesson)}`);
+    if (kind === "quiz") link.setAttribute("href", `lessons/${QUIZ}.html${round && !isDone ? `?ask=${round.join("-")}${toPlace(QUIZ)}` : ""}`);
     // The cheat sheet has no script to mark itself as read, so do that when its link is clicked.
     if (kind === "sheet") link.onclick = () => markAsRead(page);
   }

@@ -3,9 +3,9 @@
 // The address lists the round's questions in `?ask=`, so a reload keeps them, and a class can share them.
 
 import { loadWorkbenchStyle } from "./loader.js";
-import { QUIZ, drawRound } from "./revision-rules.js";
+import { keepFullRound, keepLastRound, keepPlace, lastRound } from "./progress.js";
+import { QUIZ, ROUND, drawRound } from "./revision-rules.js";
 import { ideasOfRound, loadLearner } from "./revision.js";
-import { siteStorage } from "./storage.js";
 
 /** @import { Instance } from "./revision-rules.js" */
 
@@ -13,37 +13,17 @@ import { siteStorage } from "./storage.js";
 const MOST_QUESTIONS = 20;
 const CHANGED = "Some questions of this link are not on this site, so your round may differ from the sender’s.";
 
-const LAST_ROUND_KEY = "lockscope.last-round";
-
 /** @param {Instance[]} questions */
-const idsOf = (questions) => questions.map(({ prediction }) => prediction.id).join("-");
-
-/** The question ids of the previous round, or `undefined` if none are stored. */
-function previousRound() {
-  try {
-    return siteStorage().getItem(LAST_ROUND_KEY)?.split("-");
-  } catch {
-    return undefined;
-  }
-}
-
-/** @param {Instance[]} questions */
-function rememberRound(questions) {
-  try {
-    siteStorage().setItem(LAST_ROUND_KEY, idsOf(questions));
-  } catch {
-    // The next round may then repeat more of this one.
-  }
-}
+const idsOf = (questions) => questions.map(({ prediction }) => prediction.id);
 
 /** @param {{ instances: Instance[], main: string[] }} bank */
 async function drawIntoAddress(bank) {
   const learner = await loadLearner().catch(() => ({ key: { questions: {}, ideas: {} }, guesses: [] }));
   const url = new URL(location.href);
   const wishes = { idea: url.searchParams.get("idea"), lesson: url.searchParams.get("lesson") };
-  const questions = drawRound(bank, { ...learner, ...wishes, previous: previousRound() });
+  const questions = drawRound(bank, { ...learner, ...wishes, previous: lastRound() });
   for (const name of ["idea", "lesson"]) url.searchParams.delete(name);
-  url.searchParams.set("ask", idsOf(questions));
+  url.searchParams.set("ask", idsOf(questions).join("-"));
   history.replaceState(history.state, "", url);
   return questions;
 }
@@ -61,6 +41,14 @@ customElements.define("round-ideas", class extends HTMLElement {
   }
 });
 
+/** The ids of the questions on this page. */
+let asked = /** @type {string[]} */ ([]);
+
+/** Lets the plan lead back to this part. A short round on one idea is a detour. */
+export function keepPlaceInRound(/** @type {string} */ part) {
+  if (asked.length >= ROUND && keepFullRound(asked)) keepPlace(QUIZ, part);
+}
+
 /**
  * The round as a packed lesson.
  * @param {Response} bank all questions of the site
@@ -75,7 +63,8 @@ export async function roundOf(bank) {
   const wanted = [...new Set(new URLSearchParams(location.search).get("ask")?.match(/[0-9a-f]+/g))];
   const found = wanted.flatMap((id) => instances.filter(({ prediction }) => prediction.id === id)).slice(0, MOST_QUESTIONS);
   const questions = found.length > 0 ? found : await drawIntoAddress({ instances, main });
-  rememberRound(questions);
+  asked = idsOf(questions);
+  keepLastRound(asked);
   return new Response(JSON.stringify({
     ...round,
     hook: found.length < wanted.length ? `${round.hook} ${CHANGED}` : round.hook,

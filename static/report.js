@@ -4,12 +4,29 @@
 
 import { counted } from "./pending.js";
 
+/** GitHub refuses an address of more than about 8,191 bytes. */
+const LONGEST_LINK = 8000;
+
+/** The page's address with only those parameters that name a place. The others may hold somebody's work or name. */
+function placeOnly() {
+  const [, route = "", query] = /^#(\/[^?]*\??)?(.*)/.exec(location.hash) ?? [];
+  const kept = query?.split("&").filter((pair) => /^(edition|level|part)=/.test(pair)) ?? [];
+  return location.origin + location.pathname + (route || kept.length > 0 ? `#${route}${kept.join("&")}` : "");
+}
+
+/** A teacher may be looking at a student's answer, and a link to a problem may carry one. */
+const showsHomework = () => Boolean(history.state?.by) || /[?#&](homework|by|program)=/.test(location.search + location.hash);
+
 /** @param {Event} event */
 function nameThisMoment({ target }) {
   const link = target instanceof Element && target.closest("a[data-report]");
   if (!(link instanceof HTMLAnchorElement) || text) return;
   const url = new URL(link.href);
-  url.searchParams.set("body", (url.searchParams.get("body") ?? "").replace(/^Page: .*/, () => `Page: ${location.href}`));
+  const body = url.searchParams.get("body") ?? "";
+  const name = (/** @type {string} */ page) => url.searchParams.set("body", body.replace(/^Page: .*/, () => `Page: ${page}`));
+  // `href` may have the password of a site that asks for one.
+  name(location.origin + location.pathname + location.search + location.hash);
+  if (showsHomework() || url.href.length > LONGEST_LINK) name(placeOnly());
   link.href = url.href;
 }
 

@@ -71,23 +71,6 @@ export function siteStorage(kind = "local", id = student) {
   };
 }
 
-/** Notes that the student has read a page, for the plan in the interview room. */
-export function markAsRead(/** @type {string} */ page) {
-  try {
-    siteStorage().setItem(`lockscope.read.${page}`, "1");
-  } catch {
-    // The plan then shows the page as unread.
-  }
-}
-
-export function hasRead(/** @type {string} */ page) {
-  try {
-    return siteStorage().getItem(`lockscope.read.${page}`) === "1";
-  } catch {
-    return false;
-  }
-}
-
 /** Whether the browser keeps a small value now. */
 export function canStore() {
   try {

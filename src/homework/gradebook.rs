@@ -55,7 +55,7 @@ impl Gradebook {
     /// Replaces the rows. Known answers keep their grades, and a failed grading is tried again.
     pub fn set_files(&mut self, files: &[HandedIn]) {
         self.files = files.len();
-        self.rows = rows(&self.assignment, &strays::folded(files), self.is_one_upload);
+        self.rows = rows(&self.assignment, &self.tasks, &strays::folded(files), self.is_one_upload);
         identical::mark_groups(&self.tasks, &mut self.rows);
         self.try_again();
     }

@@ -12,6 +12,8 @@ pub struct Identity {
     pub number: String,
     /// The student's id in a course system, such as `Moodle id 701`.
     pub account: String,
+    /// The [`profiles`](crate::Submission::profiles) of the file. Different ones prove nothing.
+    pub profiles: String,
 }
 
 impl Identity {
@@ -25,6 +27,7 @@ impl Identity {
             name: words.join(" "),
             number: number.trim().to_lowercase(),
             account: account(file).unwrap_or_default(),
+            profiles: String::new(),
         }
     }
 
@@ -45,6 +48,13 @@ impl Identity {
     pub(crate) fn shares_an_id(&self, other: &Identity) -> bool {
         let agree = |a: &str, b: &str| !a.is_empty() && a == b;
         agree(&self.number, &other.number) || agree(&self.account, &other.account)
+    }
+
+    /// Whether both files were worked on as the same student of one browser.
+    pub(crate) fn shares_a_profile(&self, other: &Identity) -> bool {
+        self.profiles
+            .split_whitespace()
+            .any(|own| other.profiles.split(' ').any(|profile| profile == own))
     }
 }
 

@@ -11,6 +11,7 @@ mod gradebook;
 mod identical;
 mod identity;
 mod rows;
+mod saved_work;
 mod spellings;
 mod strays;
 pub mod strings;

@@ -6,6 +6,7 @@ use crate::assignment::{Assignment, Item};
 use crate::identity::Identity;
 use crate::strings;
 use crate::submission::{Answer, HandedIn};
+use crate::task::Task;
 
 /// A pair may hand in under one account. With more names, the "account" is a date or a week's number.
 const MOST_NAMES_OF_ACCOUNT: usize = 2;
@@ -65,8 +66,13 @@ impl Row {
 
 /// By name. The files without a grade come first, because the teacher has to act on them.
 /// With `is_one_upload`, one account has handed in all files.
-pub(crate) fn rows(assignment: &Assignment, files: &[HandedIn], is_one_upload: bool) -> Vec<Row> {
-    let mut rows = Vec::from_iter(files.iter().map(|file| row(assignment, file)));
+pub(crate) fn rows(
+    assignment: &Assignment,
+    tasks: &[Task],
+    files: &[HandedIn],
+    is_one_upload: bool,
+) -> Vec<Row> {
+    let mut rows = Vec::from_iter(files.iter().map(|file| row(assignment, tasks, file)));
     sort_by_key(&mut rows, |row| {
         (row.may_be_other_week, u64::MAX - row.saved_ms, row.file.clone())
     });
@@ -100,7 +106,10 @@ fn students(rows: Vec<Row>, is_one_upload: bool) -> Vec<Vec<Row>> {
     for row in rows {
         let namesakes = by_name.entry(row.identity.name.clone()).or_default();
         let is_linked = |other: &Row| {
-            is_one_upload || other.identity.shares_an_id(&row.identity) || other.is_copy_of(&row)
+            is_one_upload
+                || other.identity.shares_an_id(&row.identity)
+                || other.identity.shares_a_profile(&row.identity)
+                || other.is_copy_of(&row)
         };
         let is_own = |own: &&mut Vec<Row>| {
             own.iter().any(is_linked)
@@ -143,7 +152,7 @@ fn name_order(name: &str) -> Vec<u8> {
     key
 }
 
-fn row(assignment: &Assignment, HandedIn { file, content }: &HandedIn) -> Row {
+fn row(assignment: &Assignment, tasks: &[Task], HandedIn { file, content }: &HandedIn) -> Row {
     let row = Row { file: file.clone(), ..Row::default() };
     let submission = match content {
         Ok(submission) => submission,
@@ -151,15 +160,25 @@ fn row(assignment: &Assignment, HandedIn { file, content }: &HandedIn) -> Row {
     };
     let row =
         Row { name: submission.name.clone(), student_id: submission.student_id.clone(), ..row };
-    let cells = assignment.items.iter().enumerate().map(|(task, item)| Cell {
-        task,
-        answer: submission.answers.get(&item.to_string()).cloned(),
-        group: None,
-    });
-    match Assignment::read(&submission.assignment) {
+    let tasks = assignment.items.iter().zip(tasks);
+    let answers = tasks.map(|(item, task)| submission.answer_to(item, task));
+    let cells = answers.enumerate().map(|(task, answer)| Cell { task, answer, group: None });
+    let cells = Vec::from_iter(cells);
+    let mut named = Assignment::read(&submission.assignment);
+    // Saved work has the answers to all assignments, whichever its student has opened last.
+    if !submission.drafts.is_empty() {
+        if named.as_ref() != Ok(assignment) && cells.iter().all(|cell| cell.answer.is_none()) {
+            return Row { note: strings::WORK_WITHOUT_ANSWERS.into(), ..row };
+        }
+        named = Ok(assignment.clone());
+    }
+    match named {
         Ok(named) if named.overlaps(assignment) => Row {
-            cells: cells.collect(),
-            identity: Identity::new(&row.name, &row.student_id, file),
+            cells,
+            identity: Identity {
+                profiles: submission.profiles.clone(),
+                ..Identity::new(&row.name, &row.student_id, file)
+            },
             other_link: other_link(&named, assignment),
             may_be_other_week: !named.is_revision_of(assignment),
             saved_ms: submission.saved_ms,

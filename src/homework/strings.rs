@@ -74,6 +74,7 @@ pub const PROGRAM_KEPT: &str =
     "Your assignment keeps the program that has passed, even if you change it.";
 pub const RUN_FROM_LINK: &str = "This run came with the link, so it is not your answer yet.";
 pub const OTHER_SCENARIO: &str = "This run does not count, because it has another seed or scenario than the task. Open the task from the assignment again.";
+pub const WAS_SHOWN: &str = "This browser has shown you this solution, so it does not count.";
 pub const NOT_ASSIGNED: &str = "This task is no part of your assignment.";
 
 pub fn solved(count: usize, all: usize) -> String {
@@ -111,12 +112,20 @@ pub fn not_downloaded_by(who: &str) -> String {
     )
 }
 
-pub fn move_to_me(title: &str) -> String {
-    format!("Move “{title}” to me")
+pub fn i_wrote(title: &str) -> String {
+    format!("I wrote “{title}”")
 }
 
-pub fn moved(title: &str, who: &str) -> String {
-    format!("The answer to “{title}” is now yours, and no longer part of the file of {who}.")
+pub fn copied(title: &str) -> String {
+    format!("You now have a copy of the answer to “{title}”.")
+}
+
+pub fn who_is_there(who: &str) -> String {
+    format!("{who} has downloaded answers here. Who is working now?")
+}
+
+pub fn i_am(who: &str) -> String {
+    format!("I am {who}")
 }
 
 pub fn working_as(who: &str) -> String {
@@ -319,8 +328,8 @@ pub const TOO_LARGE: &str =
     "The file is too large. Homework may have 1 MiB, and an archive 128 MiB.";
 pub const NO_HOMEWORK: &str =
     "The file is not Lockscope homework. “Download my answers” gives the right one.";
-pub const WORK_WITHOUT_ANSWERS: &str = "The file is a learner’s saved work, and has no downloaded answers. \
-    Open it on the page “My work”, and then press “Download my answers” on the assignment’s page.";
+pub const WORK_WITHOUT_ANSWERS: &str =
+    "The file is a learner’s saved work, and has no answer to this assignment.";
 
 /// The error for a Lockscope file that is not homework. It says where that file belongs.
 pub fn other_kind(kind: lockscope_lesson::FileKind) -> String {

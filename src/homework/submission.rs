@@ -5,13 +5,10 @@ use lockscope_lesson::{FileKind, input};
 use serde::{Deserialize, Serialize};
 
 use crate::assignment::{Assignment, LONGEST_NAME, one_line};
-use crate::strings;
+use crate::{saved_work, strings};
 
 /// The key of the format's version. It also tells this file from other JSON.
 const MARK: &str = "lockscope_homework";
-/// In a saved-work file, each assignment's last downloaded answers are stored under a key with this
-/// prefix.
-const DOWNLOADED: &str = "lockscope.draft.homework.downloaded.";
 const VERSION: u64 = 1;
 const LONGEST_PATH: usize = 300;
 
@@ -27,10 +24,18 @@ pub struct Submission {
     pub name: String,
     /// Tells students of one name apart. It may be empty.
     pub student_id: String,
-    /// The time of the download since 1970, by the student's clock.
+    /// A random word for each browser in which the student has worked. Files that share one are
+    /// from the same student, also without a number.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub profiles: String,
+    /// The time of the download since 1970, by the student's clock. For a file from *My work*, it
+    /// is the time of the last change.
     pub saved_ms: u64,
     /// By item.
     pub answers: Table<String, Answer>,
+    /// All that a file from *My work* has of typed texts. Only the tasks tell which are answers.
+    #[serde(default, skip_serializing_if = "Table::is_empty")]
+    pub drafts: Table<String, String>,
 }
 
 /// A file that a teacher has collected.
@@ -90,27 +95,13 @@ impl Submission {
     }
 }
 
-/// Reads the submissions in a file, or an error that says why it has none. A homework file has one.
-/// A saved-work file has one for each assignment whose answers the learner downloaded.
-pub(crate) fn submissions(name: &str, bytes: &[u8]) -> Vec<Result<Submission, String>> {
+/// Reads a homework file, or a file from *My work*.
+pub(crate) fn submission(name: &str, bytes: &[u8]) -> Result<Submission, String> {
     match FileKind::of(name, bytes) {
-        FileKind::SavedWork => downloads(bytes),
-        FileKind::Homework | FileKind::Empty | FileKind::Unknown => vec![Submission::read(bytes)],
-        other => vec![Err(strings::other_kind(other))],
+        FileKind::SavedWork => saved_work::submission(bytes),
+        FileKind::Homework | FileKind::Empty | FileKind::Unknown => Submission::read(bytes),
+        other => Err(strings::other_kind(other)),
     }
-}
-
-/// Extracts the downloaded answers from a saved-work file. Returns one error if there are none.
-fn downloads(saved_work: &[u8]) -> Vec<Result<Submission, String>> {
-    let json = input::text(saved_work)
-        .ok()
-        .and_then(|text| serde_json::from_str::<serde_json::Value>(&text).ok());
-    let Some(json) = json else { return vec![Err(strings::DAMAGED.into())] };
-    let stored = json["stored"].as_object().into_iter().flatten();
-    let texts =
-        stored.filter(|(key, _)| key.starts_with(DOWNLOADED)).filter_map(|(_, text)| text.as_str());
-    let all = Vec::from_iter(texts.map(|text| Submission::read(text.as_bytes())));
-    if all.is_empty() { vec![Err(strings::WORK_WITHOUT_ANSWERS.into())] } else { all }
 }
 
 /// The assignments that the files name. The one with the most students comes first, in the revision

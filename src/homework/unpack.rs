@@ -8,7 +8,7 @@ use lockscope_lesson::input::MOST_BYTES;
 use zip::ZipArchive;
 
 use crate::strings;
-use crate::submission::{HandedIn, submissions};
+use crate::submission::{HandedIn, submission};
 
 /// The size of an archive, and of all that is unpacked from it.
 pub const MOST_ARCHIVE_BYTES: u64 = 128 * MOST_BYTES;
@@ -59,10 +59,7 @@ impl Unpacker {
         let content = match read {
             Err(_) if depth == 0 => Err(strings::UNREADABLE.into()),
             Err(_) => Err(strings::DAMAGED_ARCHIVE.into()),
-            Ok(()) if !is_archive(&bytes) => {
-                let all = submissions(name, &bytes).into_iter();
-                return self.found.extend(all.map(|content| HandedIn::new(name, content)));
-            }
+            Ok(()) if !is_archive(&bytes) => submission(name, &bytes),
             Ok(()) => match self.add_archive(name, &bytes, depth) {
                 Ok(()) => return,
                 Err(why) => Err(why.into()),

@@ -3,13 +3,14 @@
 use super::files::{Files, content_hash};
 
 /// The modules of `static/` that other scripts import.
-pub const MODULES: [&str; 10] = [
+pub const MODULES: [&str; 11] = [
     "site.js",
     "loader.js",
     "panic.js",
     "frame.js",
     "offline.js",
     "storage.js",
+    "progress.js",
     "stage.js",
     "terms.js",
     "theme.js",

@@ -29,7 +29,13 @@ export async function download(tab, control) {
   return readFileSync(await file.path(), "utf8");
 }
 
-export const handIn = async (tab) => JSON.parse(await download(tab, button(tab, "Download my answers")));
+/** Downloads the answers. The page then asks who is working, and the student says that they still are. */
+export async function handIn(tab) {
+  const file = JSON.parse(await download(tab, button(tab, "Download my answers")));
+  await button(tab, /^I am /).click();
+  return file;
+}
+
 export const openFile = (tab, file) => tab.getByLabel("Continue from my file").setInputFiles(upload("mine.json", JSON.stringify(file)));
 export const hasSolved = (tab, count) => tab.locator("#solved", { hasText: `${count} of ` }).waitFor();
 

@@ -173,6 +173,9 @@ test("a class with odd files gets the terminal's table, and each failure opens i
     assert.match(await run.title(), /^Bo, in /);
     assert.match(await address(run), /&(program|e|edits)=/);
     assert.doesNotMatch(await address(run), /by=/);
+    const report = link(run.getByRole("banner"), "Report a mistake");
+    await report.focus();
+    assert.match(new URL(await report.evaluate(({ href }) => href)).searchParams.get("body"), /^Page: \S+\.html(#edition=2&level=help)?\n/);
     await shot(run, `homework-opened-${index}`);
     await run.close();
   }

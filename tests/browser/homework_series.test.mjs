@@ -1,9 +1,14 @@
 // Three students share two computers, and do things in random order. A plain model says what each file must hold.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
+import { binary } from "./cli.mjs";
 import { eventually } from "./engines/poll.mjs";
-import { ASSIGNMENT, attack, button, handIn, hasSolved, openFile, sign } from "./homework.mjs";
+import { ASSIGNMENT, attack, button, download, handIn, hasSolved, openFile, sign } from "./homework.mjs";
 import { ALL_CASES, page, seeds } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { address } from "./rest.mjs";
@@ -145,7 +150,25 @@ class Computer {
     const file = await handIn(tab);
     assert.deepEqual([file.name, file.student_id, file.answers], [this.student.name, this.student.number, this.work.answers]);
     this.series.files.push({ file, student: this.student, step: this.series.step });
+    this.submit(JSON.stringify(file));
     return tab;
+  }
+
+  /** Some students hand in the file from *My work* instead. */
+  async saveWork() {
+    if (Object.keys(this.work.drafts).length === 0) return;
+    await this.tabFor("page");
+    const tab = await this.profile.newPage();
+    await tab.goto(`${TODAY.url}lessons/my-work.html`);
+    this.submit(await download(tab, button(tab, "Save to a file")));
+    await tab.close();
+  }
+
+  /** The teacher grades the files from the first computer. */
+  submit(text) {
+    if (this.series.computers[0] !== this) return;
+    writeFileSync(join(this.series.folder, `${this.series.step}.json`), text);
+    this.series.points.set(labelOf(this.student), Object.entries(this.work.answers).filter(([task, answer]) => passes(task, answer)).length);
   }
 
   async remove() {
@@ -173,18 +196,29 @@ class Computer {
   }
 }
 
-const ACTS = Object.entries({ type: 6, attack: 4, exercise: 3, reload: 2, changeStudent: 2, download: 3, open: 2, remove: 1 })
+const ACTS = Object.entries({ type: 6, attack: 4, exercise: 3, reload: 2, changeStudent: 2, download: 3, saveWork: 2, open: 2, remove: 1 })
   .flatMap(([act, weight]) => Array(weight).fill(act));
 
 function seriesOf(seed) {
   let state = seed * 7919;
   const random = () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
-  return { step: 0, files: [], random, pick: (list) => list[Math.floor(random() * list.length)] };
+  const folder = mkdtempSync(join(tmpdir(), "lockscope-class-"));
+  return { step: 0, files: [], computers: [], folder, points: new Map(), random, pick: (list) => list[Math.floor(random() * list.length)] };
+}
+
+/** Each student gets the points of their last hand-in. */
+function checkGrades({ folder, points }) {
+  if (points.size === 0) return;
+  const table = execFileSync(binary(), ["grade", ASSIGNMENT.page, folder], { encoding: "utf8" });
+  const rows = [...table.matchAll(/^(\d)\/3 .*? {2}(\S+ \(\d\)).*$/gm)].filter(([row]) => !row.includes("Does not count"));
+  assert.deepEqual(rows.map(([, score, who]) => [who, Number(score)]).sort(), [...points].sort(), table);
 }
 
 for (const seed of SEEDS) {
-  test(`each file has its student's last pass, and nobody else's (seed ${seed})`, page(async ({ open }) => {
-    const [series, computers, done] = [seriesOf(seed), [], []];
+  test(`each file has its student's last pass, and nobody else's (seed ${seed})`, page(async ({ open, t }) => {
+    const [series, done] = [seriesOf(seed), []];
+    const { computers } = series;
+    t.after(() => rmSync(series.folder, { recursive: true }));
     for (const student of STUDENTS.slice(0, 2)) {
       const tab = await openToday(open, ASSIGNMENT.page, { started: false });
       await sign(tab, student);
@@ -196,6 +230,7 @@ for (const seed of SEEDS) {
       done.push(`${computers.indexOf(computer)}:${act}`);
       await computer[act](...args);
       await computer.settle();
+      if (computer === computers[0] && ["download", "saveWork"].includes(act)) checkGrades(series);
     }
     try {
       // Most steps are on one computer, so that its tabs and students meet often.

@@ -7,6 +7,7 @@ import { accessible } from "./axe.mjs";
 import { ASSIGNMENT, attack, button, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
 import { SUB_PATH, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
+import { address as addressOf } from "./rest.mjs";
 import { TODAY, openToday } from "./story.mjs";
 import { changeSettings, editsOf, showTools } from "./workbench.mjs";
 
@@ -143,14 +144,42 @@ test("a student who types over another's name gets none of her work, not even wi
   assert.doesNotMatch(await tab.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /Anna|client-a/);
 }));
 
-test("a student takes along what he has solved under another's name, and her file is as it was", page(async ({ open }) => {
+test("after a hand-in, the page asks who is there before it shows a program", page(async ({ open }) => {
+  const tab = await start(open);
+  await sign(tab, ANNA);
+  await link(tab, "Take turns").click();
+  await field(tab).fill(`# Anna\n${RIGHT}`);
+  await link(tab, "Back to the assignment").click();
+  await button(tab, "Download my answers").click();
+  await link(tab, "Take turns").click();
+  await tab.locator(":focus", { hasText: "Who is working now?" }).waitFor();
+  await tab.goto(new URL(`../${ASSIGNMENT.problem}`, tab.url()).href, { waitUntil: "commit" });
+  await tab.getByText("Anna (7) has downloaded answers here.").waitFor();
+  assert.doesNotMatch(await tab.locator("main").textContent(), /# Anna/);
+  await shot(tab, "kept-who");
+  await accessible(tab);
+  await button(tab, "Start as another student").click();
+  await link(tab, "Take turns").click();
+  assert.doesNotMatch(await field(tab).inputValue(), /# Anna/);
+}));
+
+test("a solution that this browser has shown is no answer", page(async ({ open }) => {
+  const tab = await start(open, "lessons/break-it.html#edition=2&level=help");
+  await button(tab, "Show a solution").click();
+  await tab.locator("#lesson").press("End");
+  await visit(tab, `lessons/break-it.html?${ASSIGNMENT.query}${new URL(await addressOf(tab)).hash}`);
+  await tab.getByText("This browser has shown you this solution").waitFor();
+  assert.equal(await button(tab, "Use this as my answer").count(), 0);
+}));
+
+test("a student takes a copy of what he has solved under another's name, and she loses nothing", page(async ({ open }) => {
   const tab = await start(open);
   await sign(tab, ANNA);
   await link(tab, "Take turns").click();
   await field(tab).fill(RIGHT);
   await link(tab, "Back to the assignment").click();
   await hasSolved(tab, 1);
-  const { answers: hers } = await handIn(tab);
+  await handIn(tab);
 
   await link(tab, "Take turns").click();
   await field(tab).fill(`# Ben\n${RIGHT}`);
@@ -169,17 +198,17 @@ test("a student takes along what he has solved under another's name, and her fil
     assert.ok(await tab.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
   }
   await accessible(tab);
-  await button(tab, "Move “Take turns” to me").click();
+  await button(tab, "I wrote “Take turns”").click();
   await hasSolved(tab, 1);
-  await button(tab, /^Move “Exercise/).click();
+  await button(tab, /^I wrote “Exercise/).click();
   await hasSolved(tab, 2);
   assert.equal(await button(tab, "None of this is mine").count(), 0);
   const { answers: his } = await handIn(tab);
   assert.deepEqual(his, { "take-turns": [`# Ben\n${RIGHT}`], "break-it.2.help": [PAUSE, "set resource.check token"] });
 
   await button(tab, "Switch to Anna (7)").click();
-  await hasSolved(tab, 1);
-  assert.deepEqual((await handIn(tab)).answers, hers);
+  await hasSolved(tab, 2);
+  assert.deepEqual((await handIn(tab)).answers, his);
 }));
 
 test("a file joins the work of another machine, and a wrong file changes nothing", page(async ({ open }) => {
@@ -228,7 +257,7 @@ test("answers without a name do not become those of the next student who signs",
   const { name, answers } = await handIn(later);
   assert.deepEqual([name, answers], ["Ben", {}]);
   await button(later, "None of this is mine").click();
-  assert.equal(await button(later, /^Move/).count(), 0);
+  assert.equal(await button(later, /^I wrote/).count(), 0);
   await button(later, "Start as another student").click();
   await later.getByLabel("Your name").fill("ben");
   await later.getByText("Ben (8) already has work in this browser.").waitFor();

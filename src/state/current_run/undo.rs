@@ -37,7 +37,6 @@ impl State {
         at: Option<Micros>,
         words: String,
     ) {
-        self.story.forget_shown_solution();
         let before = self.snapshot();
         match ShownRun::of(self.lesson(), variant, &edits, &self.current.written) {
             Ok(show) => {
@@ -83,7 +82,6 @@ impl State {
 
     /// Restores a snapshot. Returns whether that succeeded.
     pub(crate) fn restore(&mut self, back: Snapshot, words: &str) -> bool {
-        self.story.forget_shown_solution();
         // A stored snapshot may name a variant that the lesson no longer has.
         let Some(variant) = self.variant_of(&back.run_key) else { return false };
         let now = self.lesson().scenario.seed;

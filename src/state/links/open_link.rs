@@ -105,7 +105,7 @@ impl State {
         let current = CurrentRun::open(lesson, variant, edits, place.seed, &mut notes)?;
         notes_on(place, current.show(), &mut notes);
         let lesson = current.lesson();
-        let tasks = Tasks::opened_at(lesson, level, current.edits());
+        let tasks = Tasks::opened_at(lesson, level);
         let mut state = State {
             story: Story::new(lesson, Script::of(lesson, current.written()), tasks),
             stage: Stage::new(playhead(current.show(), place)),

@@ -3,7 +3,7 @@
 //! It is a document of saved work with one more field, which earlier releases skip. That field,
 //! `stored`, has progress, the interview's dates, programs and homework, by their keys in the storage.
 
-use lockscope_core::sim::Table;
+use lockscope_core::sim::{Set, Table};
 use lockscope_lesson::input;
 use lockscope_lesson::sandbox::SANDBOX;
 use serde_json::Value;
@@ -20,7 +20,8 @@ pub const PAGE: &str = "my-work";
 pub const CONFLICTS: &str = "conflicts.";
 
 const FIELD: &str = "stored";
-const DRAFT: &str = "lockscope.draft.";
+/// The start of each key under which the browser keeps typed text.
+pub const DRAFT: &str = "lockscope.draft.";
 const SIGNATURE: [&str; 2] = ["lockscope.draft.homework.name", "lockscope.draft.homework.id"];
 
 type Entries = Table<String, String>;
@@ -30,6 +31,8 @@ type Entries = Table<String, String>;
 enum Kind {
     /// A finished lesson, a name, or the like. The browser's own value stays.
     Note,
+    /// A set of words, to which both sides contribute.
+    Words,
     /// The interview's dates. For each question, the later answer counts.
     Reviews,
     /// A typed text. The newer one is the draft, and the other a conflict.
@@ -44,9 +47,10 @@ impl Kind {
     fn of(key: &str) -> Option<Kind> {
         let parts = Vec::from_iter(key.strip_prefix("lockscope.")?.split('.'));
         Some(match parts[..] {
-            ["done", _, ..]
-            | ["last-lesson" | "last-part"]
-            | ["draft", "homework", "name" | "id" | "downloaded", ..] => Kind::Note,
+            ["done" | "place" | "shown" | "read", _, ..]
+            | ["last-lesson" | "last-part" | "full-round"]
+            | ["draft", "homework", "name" | "id" | "downloaded" | "opened", ..] => Kind::Note,
+            ["draft", "homework", "profiles"] => Kind::Words,
             ["interview"] => Kind::Reviews,
             ["draft", "changed", ..] => Kind::ChangeTime,
             ["draft", "versions", ..] => Kind::Versions,
@@ -58,7 +62,7 @@ impl Kind {
 
     fn can_read(self, text: &str) -> bool {
         match self {
-            Kind::Note | Kind::Draft => true,
+            Kind::Note | Kind::Words | Kind::Draft => true,
             Kind::Reviews => matches!(serde_json::from_str(text), Ok(Value::Object(_))),
             Kind::ChangeTime => text.parse::<u64>().is_ok(),
             Kind::Versions => Versions::read(text).is_some(),
@@ -180,6 +184,7 @@ impl Merge<'_> {
             (_, Some(present)) if present == text => return true,
             (Some(Kind::Note) | None, _) => return true,
             (Some(Kind::Draft), Some(present)) => return self.keep_both(key, present, text),
+            (Some(Kind::Words), Some(present)) => all_words(present, text),
             (Some(Kind::Reviews), Some(present)) => later_reviews(present, text),
             (Some(Kind::ChangeTime), Some(present)) => {
                 millis(present).max(millis(text)).to_string()
@@ -218,6 +223,12 @@ impl Merge<'_> {
         texts.retain(|text| !known.contains(text));
         self.storage.set(key, &serde_json::to_string(&[known, texts].concat()).unwrap_or_default())
     }
+}
+
+/// The words of both texts, each once.
+pub fn all_words(one: &str, other: &str) -> String {
+    let words = Set::from_iter(one.split_whitespace().chain(other.split_whitespace()));
+    Vec::from_iter(words.iter().copied()).join(" ")
 }
 
 fn millis(text: &str) -> u64 {

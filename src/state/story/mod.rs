@@ -29,6 +29,8 @@ use script::Script;
 pub struct Story {
     script: Rc<Script>,
     slide: usize,
+    /// The learner has gone on to the end from the part before it, and has not jumped there.
+    has_led_to_end: bool,
     fit: Fit,
     run_id: u64,
     pace: Pace,
@@ -45,6 +47,7 @@ impl Story {
         Story {
             script: Rc::new(script),
             slide: 0,
+            has_led_to_end: false,
             fit: Fit::Exact,
             run_id: 0,
             pace: Pace::Still,
@@ -110,11 +113,6 @@ impl Story {
     pub fn trial(&self) -> Option<&Rc<Trial>> {
         self.trial.as_ref()
     }
-
-    /// Notes that the run on screen is no longer a solution that the page has shown.
-    pub(crate) fn forget_shown_solution(&mut self) {
-        self.tasks.shown_solution = false;
-    }
 }
 
 /// How well words describe a run.
@@ -164,7 +162,7 @@ pub struct Answers {
 }
 
 /// The progress of the tasks.
-#[derive(Clone, Default, Debug)]
+#[derive(Clone, PartialEq, Default, Debug)]
 pub struct Tasks {
     /// The current task, or `None` for the story.
     pub level: Option<Level>,
@@ -172,8 +170,8 @@ pub struct Tasks {
     pub given: Vec<bool>,
     /// Whether each task is solved, by index. The page announces each success once.
     pub solved: Vec<bool>,
-    /// The learner requested the shown solution instead of finding it.
-    pub shown_solution: bool,
+    /// Whether the learner has asked for each task's solution.
+    pub shown: Vec<bool>,
 }
 
 /// The learner's position in the debate.

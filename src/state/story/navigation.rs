@@ -145,7 +145,7 @@ impl State {
             self.change_variant(variant);
             return self.play_deed(index, &before);
         }
-        let next = self.fits().after(index);
+        let next = self.go_past(index);
         let variant = self.slide_at(next).variant;
         if self.lesson().is_quiz() && (index == 0 || variant != self.slide().variant) {
             // No part tells a quiz's run, so it plays from its start beside the words that it leads to.
@@ -166,6 +166,20 @@ impl State {
         self.travel_to(next);
     }
 
+    /// Returns the slide that follows this one.
+    fn go_past(&mut self, index: usize) -> usize {
+        let next = self.fits().after(index);
+        self.story.has_led_to_end |= index < next && next == self.story.script.end;
+        next
+    }
+
+    /// Whether the learner has followed the lesson to its end.
+    pub fn has_finished(&self) -> bool {
+        self.story.has_led_to_end
+            && self.slide().content == Content::End
+            && !self.lesson().is_quiz()
+    }
+
     /// Goes to the run's start, as if the learner had seen none of it.
     fn rewind(&mut self) {
         self.jump(Playhead::default());
@@ -175,7 +189,7 @@ impl State {
     /// Plays the run that a deed has made, from just before it differs from the run `before`.
     pub(super) fn play_deed(&mut self, deed: usize, before: &Run) {
         self.jump(self.show().head(last_shared_moment(before, &self.show().run)));
-        let next = self.fits().after(deed);
+        let next = self.go_past(deed);
         if deed < self.story.script.end && self.fits().of(self.slide_at(next).variant) != Fit::Other
         {
             return self.travel_to(next);

@@ -67,18 +67,10 @@ fn start(lesson: &Lesson, task: &LessonTask) -> usize {
 }
 
 impl Tasks {
-    /// Nothing is solved yet. The lesson opens at this task, with these edits.
-    pub(crate) fn opened_at(lesson: &Lesson, level: Option<Level>, edits: &[String]) -> Tasks {
-        let task = level.and_then(|level| lesson.task(level));
-        Tasks {
-            level,
-            given: given(lesson, level),
-            solved: vec![false; lesson.tasks.len()],
-            // A link cannot say who found the solution that it holds.
-            shown_solution: task.is_some_and(|(_, task)| {
-                !task.hides_solution && task.solution.iter().all(|edit| edits.contains(&edit.text))
-            }),
-        }
+    /// Nothing is solved yet. The lesson opens at this task.
+    pub(crate) fn opened_at(lesson: &Lesson, level: Option<Level>) -> Tasks {
+        let none = vec![false; lesson.tasks.len()];
+        Tasks { level, given: given(lesson, level), solved: none.clone(), shown: none }
     }
 }
 
@@ -92,13 +84,26 @@ impl State {
         }
     }
 
-    /// Lets a solved task and the story's end lead back to the assignment. Its pages show no
-    /// solution, so the run is the learner's own.
+    /// Notes the tasks whose solutions the learner has seen on earlier visits.
+    #[must_use]
+    pub fn with_shown_solutions(mut self, was_shown: impl Fn(Level) -> bool) -> State {
+        let shown = Vec::from_iter(self.lesson().tasks.iter().map(|task| was_shown(task.level)));
+        // The link may have opened that solution at its goal.
+        self.story
+            .tasks
+            .solved
+            .iter_mut()
+            .zip(&shown)
+            .for_each(|(solved, shown)| *solved &= !shown);
+        self.story.tasks.shown = shown;
+        self
+    }
+
+    /// Lets a solved task and the story's end lead back to the assignment.
     #[must_use]
     pub fn in_homework(mut self) -> State {
         let next = NextLesson { id: HOMEWORK_PAGE.into(), title: strings::YOUR_ASSIGNMENT.into() };
         self.current.set_next_lesson(next);
-        self.story.forget_shown_solution();
         self
     }
 
@@ -164,7 +169,6 @@ impl State {
         let words = task.map_or_else(|| strings::BACK_TO_STORY.into(), |(_, t)| t.goal.clone());
         self.edit(variant, own_edits(&lesson, variant), Some(Micros::ZERO), words);
         self.set_level(level);
-        self.story.tasks.shown_solution = false;
         self.jump(self.opening_of_task());
     }
 
@@ -320,23 +324,28 @@ impl State {
 
     fn solve(&mut self) {
         let lesson = self.lesson().clone();
-        let Some((_, task)) = self.task().filter(|(_, task)| !task.hides_solution) else { return };
+        let Some((index, task)) = self.task().filter(|(_, task)| !task.hides_solution) else {
+            return;
+        };
         let (variant, edits) = (start(&lesson, task), &task.solution);
         let edits = edits.iter().map(|e| e.text.clone()).collect();
         self.edit(variant, edits, Some(Micros::ZERO), strings::SOLUTION_SHOWN.into());
-        self.story.tasks.shown_solution = true;
+        self.story.tasks.shown[index] = true;
         self.jump(Playhead::default());
         let plays = !self.workbench.is_open();
         self.player().play_if(plays);
     }
 
-    /// Whether the run on screen is the solution of the task, and not the learner's own work.
+    /// Whether the run on screen is a solution that the learner was shown before solving the task.
     pub fn shows_solution(&self) -> bool {
+        let Tasks { solved, shown, .. } = &self.story.tasks;
         // A further edit does not make a shown solution one's own.
-        let is_shown = |(_, task): (usize, &LessonTask)| {
-            task.solution.iter().all(|edit| self.edits().contains(&edit.text))
-        };
-        self.story.tasks.shown_solution && self.task().is_some_and(is_shown)
+        self.task().is_some_and(|(index, task)| {
+            shown[index]
+                && !solved[index]
+                && !task.hides_solution
+                && task.solution.iter().all(|edit| self.edits().contains(&edit.text))
+        })
     }
 }
 

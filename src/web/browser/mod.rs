@@ -22,6 +22,7 @@ mod page_scroll;
 pub(super) mod panel_feed;
 pub(super) mod pending;
 mod preferences;
+pub(super) mod progress;
 pub(super) mod site;
 pub(super) mod storage;
 pub(super) mod students;
@@ -55,5 +56,6 @@ pub use location::{
 };
 pub use measure::{use_box, use_width};
 pub use page_scroll::{center_line_soon, reveal, reveal_log_entry, use_reveal};
-pub use preferences::{change_setting, forgets, is_done, load_settings, mark_done, settings};
+pub use preferences::{change_setting, forgets, load_settings, settings};
+pub use progress::{is_done, mark_done};
 pub use transfer::{copy, print, save};

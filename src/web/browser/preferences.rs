@@ -68,15 +68,3 @@ fn store(key: &str, value: &str) {
     let kept = storage.is_some_and(|storage| storage.set_item(key, value).is_ok());
     FORGETFUL.set(!kept);
 }
-
-/// Notes for the start page that the learner has reached a lesson's end, or solved a problem.
-/// Returns whether the browser has stored that.
-pub fn mark_done(lesson: &str) -> bool {
-    store(&format!("lockscope.done.{lesson}"), "1");
-    !forgets()
-}
-
-/// Whether the page with this id has that mark.
-pub fn is_done(id: &str) -> bool {
-    stored(&format!("lockscope.done.{id}")).is_some()
-}

@@ -2,6 +2,10 @@
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
+use super::storage::local;
+
+const HAS_LEFT: &str = "lockscope.has-left";
+
 #[wasm_bindgen]
 extern "C" {
     /// Somebody who works in this browser.
@@ -64,4 +68,15 @@ pub fn as_student<T>(student: &Student, act: impl FnOnce() -> T) -> T {
 /// The other students with work in this browser.
 pub fn others() -> Vec<Student> {
     all().into_iter().filter(|one| one.id() != current_id()).collect()
+}
+
+/// Whether the current student has handed in, and nobody has said since who is at the computer.
+pub fn may_have_left() -> bool {
+    local().is_some_and(|storage| storage.get_item(HAS_LEFT).is_ok_and(|flag| flag.is_some()))
+}
+
+/// Sets what [`may_have_left`] tells.
+pub fn set_has_left(has_left: bool) {
+    let Some(storage) = local() else { return };
+    let _ = if has_left { storage.set_item(HAS_LEFT, "1") } else { storage.remove_item(HAS_LEFT) };
 }

@@ -13,8 +13,8 @@ use yew::prelude::*;
 
 use super::frame::{Narration, Panel, Stage, caption};
 use super::page_effects::{
-    use_address, use_class_view, use_focus, use_handout, use_help_link, use_live_region,
-    use_preferences, use_question_guard,
+    use_address, use_class_view, use_focus, use_handout, use_hands, use_help_link, use_live_region,
+    use_question_guard,
 };
 use super::saved_work_chunk::{self, use_saved_work};
 use super::shortcuts::use_shortcuts;
@@ -51,7 +51,8 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let (chunk, waits) = (workbench_chunk::loaded(), waiting > 0);
     use_class_view(state.page.is_presenting());
     use_focus(state);
-    use_preferences(props);
+    use_hands(&props.state);
+    super::lesson_progress::use_progress(props);
     use_question_guard(props);
     use_shortcuts(props);
     use_help_link(to);

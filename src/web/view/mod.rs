@@ -13,6 +13,7 @@ mod frame;
 mod handout;
 mod homework;
 mod lesson_page;
+mod lesson_progress;
 mod live_number;
 mod my_work;
 mod open_file;

@@ -4,7 +4,6 @@
 use lockscope_state::action::{PageAction, StoryAction};
 use lockscope_state::links::address::Route;
 use lockscope_state::page::DialogKind;
-use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
@@ -78,35 +77,12 @@ pub fn use_focus(state: &State) {
     use_effect_with((shown, around), |_| browser::keep_focus("main"));
 }
 
-/// Remembers a class's votes, solved exercises and a finished lesson.
+/// Remembers a class's votes.
 #[hook]
-pub fn use_preferences(props: &StateProps) {
-    let state = &props.state;
+pub fn use_hands(state: &Shared<State>) {
     let voted = state.clone();
     use_effect_with(state.story.answers().hands.clone(), move |_| {
         browser::tab_memory::keep_hands(&voted)
-    });
-    let finished = (state.slide().content == Content::End
-        && state.current.own_file().is_none()
-        && !state.lesson().is_quiz())
-    .then(|| state.lesson().id.clone());
-    // The list of challenges has no program, so it cannot read the saved work.
-    let solved = state
-        .lesson()
-        .tasks
-        .iter()
-        .zip(&state.story.tasks().solved)
-        .filter(|(_, solved)| **solved && state.current.own_file().is_none());
-    let solved = Vec::from_iter(
-        solved.map(|(task, _)| format!("{}.{}", state.lesson().id, task.level.word())),
-    );
-    use_effect_with(solved, |solved| solved.iter().for_each(|key| _ = browser::mark_done(key)));
-    let to = props.to.clone();
-    use_effect_with(finished, move |finished| {
-        // A course page's frame leads to no start page.
-        if finished.as_ref().is_some_and(|id| !browser::mark_done(id)) && !browser::is_framed() {
-            to.dispatch(Action::Page(PageAction::Notice(strings::PROGRESS_NOT_KEPT)));
-        }
     });
 }
 

@@ -25,7 +25,7 @@ pub struct StoryChunk {
 pub static STORY_CHUNK: StoryChunk = StoryChunk { lesson };
 
 fn lesson(state: State) -> Html {
-    let state = tab_memory::recall_hands(state);
+    let state = super::lesson_progress::recall(tab_memory::recall_hands(state));
     let state = match saved_work_chunk::loaded() {
         Some(chunk) => (chunk.saving.recall)(state),
         None => state.recall(SavedWork::default(), &storage::tabs()),

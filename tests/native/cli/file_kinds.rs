@@ -94,7 +94,7 @@ fn a_file_of_saved_work_is_graded_like_its_last_download() {
     });
     assert!(work.is_ok() && work == download, "{work:?}");
     let without = unpack("work.json", &br#"{"lockscope": 3, "lessons": {}}"#[..]).remove(0);
-    assert!(without.content.is_err_and(|why| why.contains("no downloaded answers")));
+    assert!(without.content.is_err_and(|why| why.contains("has no answer")));
 }
 
 /// Checks one of the files under its own name, in a folder with the built-in lessons.

@@ -1,10 +1,10 @@
 //! `lockscope grade`.
 
 use expect_test::expect;
-use lockscope_homework::{Assignment, Item, Submission};
+use lockscope_homework::{Assignment, HandedIn, Item, Submission};
 
 use super::{file, lockscope};
-use crate::homework::support::{DELAY, RIGHT, WRONG, assignment, submission, zipped};
+use crate::homework::support::{DELAY, RIGHT, WRONG, assignment, gradebook, submission, zipped};
 
 #[test]
 #[ignore = "long"]
@@ -99,4 +99,30 @@ fn the_manuals_autograder_grades_an_own_problem() {
             serde_json::from_slice(&std::fs::read(results).unwrap()).unwrap();
         assert_eq!(json["score"], 1, "{json}");
     }
+}
+
+#[test]
+fn a_file_of_saved_work_counts_with_its_latest_answers() {
+    let inputs = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/native/cli/files/homework");
+    let work = std::fs::read_to_string(format!("{inputs}/pass-after-download/lockscope-work.json"));
+    let work = work.unwrap();
+    let lines = work.lines().filter(|line| !line.contains("homework.downloaded"));
+    let never = file("grade/never-downloaded", "work.json", &String::from_iter(lines));
+    let folders = ["ranked-oldest", "pass-after-download"].map(|name| format!("{inputs}/{name}"));
+    for path in folders.iter().map(String::as_str).chain(never.to_str()) {
+        let said = lockscope(&["grade", &format!("{inputs}/link.txt"), path], b"").out;
+        let first = said.lines().find(|line| line.contains("/3 ")).unwrap_or_default();
+        assert!(first.starts_with("1/3") && first.contains("Ada King (701)"), "{said}");
+    }
+}
+
+#[test]
+fn without_a_number_one_browsers_later_file_counts_and_so_does_a_namesakes() {
+    let files = [(1, "aa", WRONG), (2, "aa bb", RIGHT), (3, "cc", WRONG)];
+    let files = files.map(|(saved_ms, profiles, program)| {
+        let own = Submission { saved_ms, profiles: profiles.into(), ..submission("Ada", &[program]) };
+        HandedIn::new(&saved_ms.to_string(), Submission::read(own.write().as_bytes()))
+    });
+    let counting = gradebook(&files).rows.into_iter().filter(|row| row.counts);
+    assert_eq!(Vec::from_iter(counting.map(|row| row.file)), ["2", "3"]);
 }

@@ -35,12 +35,20 @@ fn only_a_change_fulfils_a_task() {
             assert!(solved.shows_solution() && !solved.at_goal(), "{file} {level:?}");
             let seen = solved.after(Action::Playback(PlaybackAction::End));
             assert!(seen.at_goal() && !seen.story.tasks().solved[index], "{file} {level:?}");
-            // Its link does not make it the learner's own either.
+            // Nor does its link, or a step back and forth. In another browser, the link counts.
             let Route::Lesson { place, .. } = Route::parse(&Route::of(&seen)) else {
                 panic!("{file}")
             };
             let linked = State::open(lesson.clone(), &place).expect(file);
-            assert!(linked.at_goal() && !linked.has_solved(), "{file} {level:?}");
+            assert!(linked.has_solved(), "{file} {level:?}");
+            let linked = linked.with_shown_solutions(|shown| shown == level);
+            let redone =
+                after(seen.clone(), [EditAction::Undo, EditAction::Redo].map(Action::Edit));
+            for again in
+                [linked, redone].map(|one| one.after(Action::Playback(PlaybackAction::End)))
+            {
+                assert!(again.at_goal() && !again.story.tasks().solved[index], "{file} {level:?}");
+            }
             let edits = task.solution.iter().map(|edit| edit.text.clone()).collect();
             let own = state.after(Action::Edit(EditAction::Open(state.variant(), edits, 0)));
             let own = own.after(Action::Playback(PlaybackAction::End));

@@ -6,7 +6,7 @@ use web_sys::File;
 use yew::prelude::*;
 
 use super::answers::{Newer, kept_answers};
-use super::signature::Signature;
+use super::signature::{Signature, profiles};
 use crate::browser::assignment::homework_url;
 use crate::browser::students::{self, Student};
 use crate::browser::{self, homework_files};
@@ -24,19 +24,11 @@ pub enum Owner {
 /// # Errors
 /// Tells the student why nothing was opened.
 pub async fn read(files: Vec<File>, assignment: &Assignment) -> Result<Submission, Html> {
-    let (mut good, bad): (Vec<_>, Vec<_>) = homework_files::read(files)
+    let (good, bad): (Vec<_>, Vec<_>) = homework_files::read(files)
         .await
         .into_iter()
         .map(|HandedIn { content, .. }| content)
         .partition(Result::is_ok);
-    // A saved-work file can hold several assignments, so prefer the submissions for this one.
-    let is_for_this = |file: &Result<Submission, String>| {
-        let named = file.as_ref().ok().and_then(|file| Assignment::read(&file.assignment).ok());
-        named.is_some_and(|named| named.overlaps(assignment))
-    };
-    if good.iter().any(is_for_this) {
-        good.retain(is_for_this);
-    }
     let refused = |why: &str| Html::from(format!("{} {why}", strings::NOT_OPENED));
     let file = match (&good[..], bad.first()) {
         ([Ok(file)], _) => file.clone(),
@@ -47,6 +39,10 @@ pub async fn read(files: Vec<File>, assignment: &Assignment) -> Result<Submissio
         ([], Some(Err(why))) => return Err(refused(why)),
         ([], _) => return Err(refused(strings::NO_HOMEWORK)),
     };
+    // Saved work has the answers to all assignments.
+    if !file.drafts.is_empty() {
+        return Ok(file);
+    }
     let named =
         Assignment::read(&file.assignment).map_err(|_| refused(strings::OWN_FILE_DAMAGED))?;
     if named.overlaps(assignment) {
@@ -87,6 +83,8 @@ pub fn open(book: &Gradebook, file: &Submission, student: Option<String>) -> Htm
     if student != Some(students::current_id()) && !students::switch_to(student) {
         return strings::NOT_SWITCHED.into();
     }
+    students::set_has_left(false);
+    profiles(&file.profiles);
     let (kept, signed) = (Signature::kept(), signature(file));
     let or_signed = |kept: String, signed| if kept.trim().is_empty() { signed } else { kept };
     Signature {
@@ -100,10 +98,10 @@ pub fn open(book: &Gradebook, file: &Submission, student: Option<String>) -> Htm
     for ((item, task), kept) in
         book.assignment.items.iter().zip(&book.tasks).zip(kept_answers(book))
     {
-        let Some(answer) = file.answers.get(&item.to_string()) else { continue };
+        let Some(answer) = file.answer_to(item, task) else { continue };
         opened += 1;
         differing.extend(
-            kept.continue_with(answer, saved_ms)
+            kept.continue_with(&answer, saved_ms)
                 .map(|newer| (newer, format!("“{}”", task.title()))),
         );
     }

@@ -4,11 +4,11 @@ use lockscope_homework::{Gradebook, Submission, strings};
 use yew::prelude::*;
 
 use super::answers::kept_answers;
-use super::signature::Signature;
+use super::signature::{Signature, profiles};
 use crate::browser::drafts::{draft, keep_draft};
 use crate::browser::{self, students};
 
-/// The student's file as of now, without its time.
+/// The student's file as of now, without its time and profiles.
 pub fn submission(book: &Gradebook) -> Submission {
     let (kept, Signature { name, number }) = (kept_answers(book), Signature::kept());
     let answers = book.assignment.items.iter().zip(&kept).enumerate();
@@ -18,8 +18,8 @@ pub fn submission(book: &Gradebook) -> Submission {
         assignment: book.assignment.query(),
         name,
         student_id: number,
-        saved_ms: 0,
         answers: answers.collect(),
+        ..Submission::default()
     }
 }
 
@@ -35,20 +35,24 @@ pub fn last_download(book: &Gradebook) -> Option<Submission> {
 
 /// Whether the browser has taken the file.
 pub fn download(book: &Gradebook) -> bool {
-    let own = submission(book);
-    let text = Submission { saved_ms: browser::now(), ..own.clone() }.write();
+    let own = Submission { saved_ms: browser::now(), profiles: profiles(""), ..submission(book) };
+    let text = own.write();
     let is_saved =
         browser::save(&book.assignment.file_name(&own.name, "json"), "application/json", &text);
     if is_saved {
-        keep_draft(&download_key(book), Some(own.write()));
+        keep_draft(&download_key(book), Some(text));
+        students::set_has_left(true);
     }
     is_saved
 }
 
 /// Says whether the last download is up to date. If it is, the student may remove the work.
 pub fn after_download(book: &Gradebook, is_refused: bool, on_change: &Callback<Html>) -> Html {
-    let (own, downloaded) = (submission(book), draft(&download_key(book)));
-    let is_current = !is_refused && downloaded == Some(own.write());
+    let (own, downloaded) = (submission(book), last_download(book));
+    let is_own = |file: &Submission| {
+        (&file.name, &file.student_id, &file.answers) == (&own.name, &own.student_id, &own.answers)
+    };
+    let is_current = !is_refused && downloaded.as_ref().is_some_and(is_own);
     let file = book.assignment.file_name(&own.name, "json");
     let words = match downloaded {
         _ if is_refused => strings::NOT_DOWNLOADED.into(),

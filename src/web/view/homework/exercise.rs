@@ -10,7 +10,7 @@ use lockscope_state::{Action, Destination, State};
 use yew::prelude::*;
 
 use super::answers::KeptAnswer;
-use super::in_task::{is_homework, storage_warning, student_name};
+use super::in_task::{ask_who_is_there, is_homework, storage_warning, student_name};
 use crate::browser::dispatch::StateProps;
 use crate::browser::{self, assignment, drafts, site};
 use crate::view::translation::translatable;
@@ -24,6 +24,7 @@ thread_local! {
 
 /// [`State::open`], within the assignment if there is one.
 pub fn open_lesson(lesson: Lesson, place: &Destination) -> Result<State, String> {
+    ask_who_is_there();
     let mut state = State::open(lesson, place)?;
     LINKED.set(state.edits().to_vec());
     IS_OWN.set(false);
@@ -46,6 +47,8 @@ enum Kept {
     Pass,
     /// The run on screen would pass, but it has come with the link.
     LinkedPass,
+    /// The run on screen is a solution that this browser has shown.
+    Shown,
     NoPass,
 }
 
@@ -60,6 +63,7 @@ pub fn ExerciseStatus(StateProps { state, .. }: &StateProps) -> Html {
         Kept::NotAssigned => strings::NOT_ASSIGNED,
         Kept::Pass => strings::ANSWER_KEPT,
         Kept::LinkedPass => strings::RUN_FROM_LINK,
+        Kept::Shown => strings::WAS_SHOWN,
         Kept::NoPass if state.at_goal() => strings::OTHER_SCENARIO,
         Kept::NoPass => "",
     };
@@ -98,6 +102,9 @@ fn keep(state: &State) -> Kept {
     let passes = |edits: &[String]| grade_exercise(&lesson, level, edits).grade == Grade::Passed;
     let is_pass = passes(state.edits());
     kept.store_again();
+    if state.shows_solution() {
+        return Kept::Shown;
+    }
     if IS_OWN.get() {
         kept.attempt(state.edits(), is_pass);
     }

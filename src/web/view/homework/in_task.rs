@@ -2,15 +2,25 @@
 
 use lockscope_homework::strings;
 use lockscope_narrate::isolated;
+use lockscope_state::story::main_button::ASSIGNMENT_ROUTE;
 use lockscope_state::strings::BACK_TO_ASSIGNMENT;
 use yew::prelude::*;
 
 use super::signature::Signature;
-use crate::browser::{assignment, drafts, site, storage};
+use crate::browser::{self, assignment, drafts, site, storage, students};
 
 /// Such a page offers no solution.
 pub fn is_homework() -> bool {
     assignment::current().is_some()
+}
+
+/// Leaves for the assignment's page if that has to ask who is working. Returns whether it has left.
+pub fn ask_who_is_there() -> bool {
+    let must_ask = is_homework() && students::may_have_left();
+    if must_ask {
+        browser::visit(ASSIGNMENT_ROUTE);
+    }
+    must_ask
 }
 
 /// Leads back to the assignment, if the learner has come from one.

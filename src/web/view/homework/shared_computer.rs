@@ -18,6 +18,8 @@ use crate::view::translation::translatable;
 
 /// The id of the message about the last change.
 pub const TOLD_ID: &str = "homework-told";
+/// The id of the question who is at the computer, while it is open.
+pub const WHO_ID: &str = "who-is-there";
 const QUESTION_ID: &str = "whose-file";
 
 #[derive(Properties, PartialEq)]
@@ -107,9 +109,22 @@ pub fn switch_button(other: &Student, on_change: &Callback<Html>) -> Html {
 
 fn who(on_change: &Callback<Html>) -> Html {
     let (current, others) = (students::current().filter(Student::has_work), students::others());
+    let on_another = on_change.reform(|_| start_another(&Signature::default()));
+    let on_same = on_change.reform(|_| {
+        students::set_has_left(false);
+        Html::default()
+    });
     html! {
         <>
-            if let Some(current) = current {
+            if let Some(last) = current.as_ref().filter(|_| students::may_have_left()) {
+                <div class="note homework-question" id={WHO_ID} tabindex="-1">
+                    <p>{ isolated(&strings::who_is_there(&last.label())) }</p>
+                    <p class="homework-ways">
+                        <button type="button" class="plain" onclick={on_same}>{ isolated(&strings::i_am(&last.label())) }</button>
+                        <button type="button" class="plain" onclick={on_another}>{ strings::ANOTHER_STUDENT }</button>
+                    </p>
+                </div>
+            } else if let Some(current) = current {
                 <p>
                     if current.name().is_empty() {
                         { strings::NOT_YOUR_WORK }
@@ -118,9 +133,7 @@ fn who(on_change: &Callback<Html>) -> Html {
                         { " " }{ isolated(&strings::not_you(&current.name())) }
                     }
                     { " " }
-                    <button type="button" class="quietly" onclick={on_change.reform(|_| start_another(&Signature::default()))}>
-                        { strings::ANOTHER_STUDENT }
-                    </button>
+                    <button type="button" class="quietly" onclick={on_another}>{ strings::ANOTHER_STUDENT }</button>
                 </p>
             } else if students::current().is_some() {
                 <button type="button" class="quietly" onclick={|_| _ = browser::focus(NAME_ID)}>{ strings::NAME_FIRST }</button>

@@ -1,6 +1,7 @@
 //! The name and the number that a student has typed.
 
 use lockscope_homework::Identity;
+use lockscope_state::saved_work::work_file::all_words;
 
 use crate::browser::drafts::{draft, keep_draft};
 use crate::browser::students::Student;
@@ -9,6 +10,15 @@ use crate::browser::students::Student;
 pub const NAME_ID: &str = "student-name";
 /// `static/storage.js` reads them too.
 const KEYS: [&str; 2] = ["homework.name", "homework.id"];
+const PROFILES: &str = "homework.profiles";
+
+/// The [`profiles`](lockscope_homework::Submission::profiles) for the student's files, after adding those of a file.
+pub fn profiles(more: &str) -> String {
+    let new = || format!("{:x}", (js_sys::Math::random() * 1e15) as u64);
+    let all = all_words(&draft(PROFILES).unwrap_or_else(new), more);
+    keep_draft(PROFILES, Some(all.clone()));
+    all
+}
 
 #[derive(Clone, PartialEq, Default)]
 pub struct Signature {

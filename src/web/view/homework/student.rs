@@ -9,10 +9,11 @@ use yew::prelude::*;
 use super::answers::{KeptAnswer, kept_answers};
 use super::hand_in::{HandIn, QUESTION_ID};
 use super::in_task::storage_warning;
-use super::shared_computer::{SharedComputer, TOLD_ID};
+use super::shared_computer::{SharedComputer, TOLD_ID, WHO_ID};
+use super::signature::{Signature, profiles};
 use crate::browser::assignment::url_within;
 use crate::browser::dispatch::Shared;
-use crate::browser::drafts::use_drafts;
+use crate::browser::drafts::{keep_draft, use_drafts};
 use crate::browser::grader::Grader;
 use crate::browser::{self, listen, students};
 use crate::view::editor::with_code;
@@ -27,6 +28,15 @@ pub struct StudentProps {
 pub fn Student(StudentProps { grader }: &StudentProps) -> Html {
     let (redraw, student) = (use_drafts(), students::current_id());
     use_checks(grader, &redraw);
+    // A file from *My work* needs both, even if the student never downloads the answers.
+    let (query, is_signed) =
+        (grader.book.borrow().assignment.query(), Signature::kept() != Signature::default());
+    use_effect_with(is_signed.then(|| student.clone()), move |signed| {
+        if signed.is_some() {
+            profiles("");
+            keep_draft("homework.opened", Some(query));
+        }
+    });
     // A message is for the student who has caused it. Its number starts the form afresh.
     let told = use_state(|| (0_u32, student.clone(), Html::default()));
     let (count, tell) = (told.0, told.setter());
@@ -116,7 +126,8 @@ fn tasks(grader: &Shared<Grader>, book: &Gradebook) -> Html {
 }
 
 fn task(book: &Gradebook, index: usize, kept: &KeptAnswer, grade: Option<Grade>) -> Html {
-    let (task, answer) = (&book.tasks[index], kept.to_hand_in(book, index));
+    let task = &book.tasks[index];
+    let answer = kept.to_hand_in(book, index).filter(|_| !students::may_have_left());
     let (class, status) = match grade {
         None => ("quiet", strings::CHECKING),
         Some(Grade::Missing) => ("quiet", strings::NOT_BEGUN),
@@ -129,7 +140,7 @@ fn task(book: &Gradebook, index: usize, kept: &KeptAnswer, grade: Option<Grade>)
     let href = url_within(&book.assignment, &task.address(edits));
     // Until the question is answered, the task would open as somebody else's.
     let onclick = |event: MouseEvent| {
-        if browser::focus(QUESTION_ID) {
+        if browser::focus(WHO_ID) || browser::focus(QUESTION_ID) {
             event.prevent_default();
         }
     };
@@ -139,7 +150,7 @@ fn task(book: &Gradebook, index: usize, kept: &KeptAnswer, grade: Option<Grade>)
             <h2><a {href} {onclick}>{ with_code(&task.title()) }</a></h2>
             <strong {class}>{ status }</strong>
             <p class="quiet">{ with_code(task.about()) }</p>
-            if grade == Some(Grade::Passed) && kept.draft() != answer {
+            if grade == Some(Grade::Passed) && answer.is_some() && kept.draft() != answer {
                 <p>{ strings::EARLIER_PASS }</p>
             } else if matches!(grade, Some(Grade::Failed | Grade::Refused | Grade::Undecided)) && !kept.candidates().is_empty() {
                 <p>{ strings::PASSED_BEFORE }</p>

@@ -16,8 +16,6 @@ use crate::browser::{self, tab_memory};
 struct NewAnswer {
     task: usize,
     answer: Answer,
-    /// What the last download has in its place.
-    downloaded: Option<Answer>,
 }
 
 /// Like [`students::switch_to`], and the page then makes its offer.
@@ -25,6 +23,7 @@ pub fn switch_to(id: Option<String>) -> bool {
     let previous = students::current_id();
     let has_switched = students::switch_to(id);
     if has_switched {
+        students::set_has_left(false);
         tab_memory::keep_previous_student(Some(&previous));
     }
     has_switched
@@ -35,19 +34,17 @@ fn new_answers(book: &Gradebook, previous: &Student) -> Vec<NewAnswer> {
     let (now, then) = students::as_student(previous, || (submission(book), last_download(book)));
     let new = |(task, item): (usize, String)| {
         let answer = now.answers.get(&item)?.clone();
-        let downloaded = then.as_ref().and_then(|file| file.answers.get(&item)).cloned();
-        let is_new = downloaded.as_ref() != Some(&answer) && own.get(&item) != Some(&answer);
-        is_new.then_some(NewAnswer { task, answer, downloaded })
+        let downloaded = then.as_ref().and_then(|file| file.answers.get(&item));
+        let is_new = downloaded != Some(&answer) && own.get(&item) != Some(&answer);
+        is_new.then_some(NewAnswer { task, answer })
     };
     book.assignment.items.iter().map(ToString::to_string).enumerate().filter_map(new).collect()
 }
 
-/// Returns what to tell.
-fn take_over(book: &Gradebook, previous: &Student, new: &NewAnswer) -> Html {
-    let kept = &kept_answers(book)[new.task];
-    kept.continue_with(&new.answer, browser::now());
-    students::as_student(previous, || kept.go_back_to(new.downloaded.as_deref()));
-    isolated(&strings::moved(&book.tasks[new.task].title(), &previous.label())).into()
+/// Returns what to tell. The previous student keeps the answer, which may be theirs after all.
+fn take_over(book: &Gradebook, new: &NewAnswer) -> Html {
+    kept_answers(book)[new.task].continue_with(&new.answer, browser::now());
+    isolated(&strings::copied(&book.tasks[new.task].title())).into()
 }
 
 /// Each task has a button of its own, because the previous student may have written the others.
@@ -59,9 +56,9 @@ pub fn offer(grader: &Shared<Grader>, on_change: &Callback<Html>) -> Html {
     let book = grader.book.borrow();
     let answers = new_answers(&book, &previous);
     let button = |new: NewAnswer| {
-        let words = strings::move_to_me(&book.tasks[new.task].title());
-        let (grader, previous) = (grader.clone(), previous.clone());
-        let onclick = on_change.reform(move |_| take_over(&grader.book.borrow(), &previous, &new));
+        let words = strings::i_wrote(&book.tasks[new.task].title());
+        let grader = grader.clone();
+        let onclick = on_change.reform(move |_| take_over(&grader.book.borrow(), &new));
         html! { <button type="button" class="plain" {onclick}>{ isolated(&words) }</button> }
     };
     let decline = on_change.reform(|_| {

@@ -21,6 +21,7 @@ use crate::browser::worker_pool::Workload;
 use crate::browser::{self, lessons, site};
 use crate::view::editor::{variables, with_code};
 use crate::view::frame::{MainButton, Panel};
+use crate::view::homework::in_task::ask_who_is_there;
 use crate::view::translation::translatable;
 
 /// What stands beside the editor, or above it in a small window.
@@ -36,6 +37,9 @@ enum Tab {
 /// # Errors
 /// Tells the learner what did not arrive.
 pub async fn open(id: String) -> Result<Html, String> {
+    if ask_who_is_there() {
+        return Ok(Html::default());
+    }
     let packed = Shared(Rc::new(lessons::problem(&id).await?));
     let link = ProblemLink::read(&site::route(), &packed.problem);
     browser::set_title(&page_title(&packed.problem.title));

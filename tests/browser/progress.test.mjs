@@ -1,0 +1,166 @@
+// A learner makes random visits. A plain model says what the course and the challenges must show after each.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { eventually } from "./engines/poll.mjs";
+import { button } from "./lesson_page.mjs";
+import { ALL_CASES, page, running, seeds } from "./lib.mjs";
+import { address, atRest } from "./rest.mjs";
+import { TODAY, main, nextSlide, openToday, reaches, slide } from "./story.mjs";
+
+const STILL = { reducedMotion: "reduce" };
+const STEPS = ALL_CASES ? 30 : 12;
+const CORE = ["lease-expiration", "fencing-tokens"];
+/** Two core lessons, a deeper one and a case. */
+const LESSONS = [...CORE, "choose-a-ttl", "born-expired"];
+const [OPENING, END] = ["story.opening", "story.end"];
+const OWN_SOLUTION = "&edits=at+1s+pause+client-a+for+30s";
+
+const card = (tab, lesson) => tab.locator(`a[data-lesson="${lesson}"]:not([href*="present"], .start-button)`).first();
+const challenge = (tab) => tab.locator(".challenges a").first();
+const toEnd = (tab) => tab.getByRole("slider", { name: /position/i }).press("End");
+
+class Learner {
+  places = {};
+  done = new Set();
+  isSolved = false;
+
+  /** `course` stays open in a tab of its own, and has to follow the other tab. */
+  constructor(course, seed) {
+    let state = seed * 7919;
+    Object.assign(this, { course, random: (count) => (state = (state * 48_271) % 2_147_483_647) % count });
+  }
+
+  async visit(url) {
+    this.tab ??= await this.course.context().newPage();
+    await this.tab.emulateMedia(STILL);
+    await this.tab.goto("about:blank");
+    await this.tab.goto(new URL(url, TODAY.url).href);
+    await running(this.tab);
+    return this.tab;
+  }
+
+  placeIn(lesson) {
+    return this.done.has(lesson) ? undefined : this.places[lesson];
+  }
+
+  enter(lesson) {
+    if (lesson !== LESSONS.at(-1)) this.last = lesson;
+  }
+
+  async read() {
+    const lesson = LESSONS[this.random(LESSONS.length)];
+    const tab = await this.visit(await card(this.course, lesson).getAttribute("href"));
+    await reaches(tab, this.placeIn(lesson) ?? OPENING);
+    this.enter(lesson);
+    for (let left = [1, 2, 3, 99][this.random(4)]; left > 0 && await slide(tab) !== END; left -= 1) {
+      const part = await nextSlide(tab);
+      if (part === END) this.done.add(lesson);
+      else this.places[lesson] = part;
+    }
+  }
+
+  /** Neither a lesson's opening nor a jump to its summary moves the place. */
+  async glance() {
+    const [lesson, part] = [LESSONS[this.random(LESSONS.length)], [OPENING, END][this.random(2)]];
+    await reaches(await this.visit(`lessons/${lesson}.html${part === END ? `#part=${END}` : ""}`), part);
+    this.enter(lesson);
+  }
+
+  async solve() {
+    await toEnd(await this.visit(await challenge(this.course).getAttribute("href") + OWN_SOLUTION));
+    await this.tab.locator(".task-goal.is-solved").waitFor();
+    this.isSolved = true;
+  }
+
+  /** A reload does not make the shown solution the learner's own. */
+  async peek() {
+    if (this.isSolved) return;
+    const tab = await this.visit(await challenge(this.course).getAttribute("href"));
+    await button(tab, "Show a solution").click();
+    await toEnd(tab);
+    await this.visit(await address(tab));
+    await tab.locator(".task-goal").getByText(/does not count as your own/).waitFor();
+  }
+
+  async closeTab() {
+    await this.tab?.close();
+    this.tab = undefined;
+  }
+
+  async check(tab = this.course) {
+    await eventually(async () => {
+      for (const lesson of LESSONS) {
+        const { hash } = new URL(await card(tab, lesson).getAttribute("href"), TODAY.url);
+        assert.equal(hash, this.placeIn(lesson) ? `#part=${this.placeIn(lesson)}` : "", lesson);
+        assert.equal(await card(tab, lesson).locator(".card-done").count(), Number(this.done.has(lesson)), lesson);
+      }
+      assert.equal(await challenge(tab).locator(".card-done").count(), Number(this.isSolved));
+      const lines = (await tab.locator(".progress-line").allTextContents()).join();
+      assert.match(lines, new RegExp(`\\b${CORE.filter((lesson) => this.done.has(lesson)).length} of 6 core`));
+      assert.match(lines, new RegExp(`\\b${Number(this.isSolved)} of 12 solved`));
+      const next = [this.last, ...CORE].find((lesson) => lesson && !this.done.has(lesson));
+      if (next) assert.equal(await tab.locator(".start-button").first().getAttribute("href"), await card(tab, next).getAttribute("href"));
+    });
+  }
+}
+
+const ACTS = ["read", "read", "read", "read", "glance", "glance", "solve", "peek", "peek", "closeTab"];
+
+for (const seed of seeds(1, 10, { first: 1 })) {
+  test(`places, ticks and counts follow each visit, and reach another browser (seed ${seed})`, page(async ({ open }) => {
+    const [learner, acts] = [new Learner(await openToday(open, "#/lessons", { started: false }), seed), []];
+    try {
+      while (acts.length < STEPS) {
+        acts.push(ACTS[learner.random(ACTS.length)]);
+        await learner[acts.at(-1)]();
+        await learner.check();
+      }
+    } catch (cause) {
+      throw new Error(`Failed in the last step of: ${acts.join(", ")}`, { cause });
+    }
+    const [tab, other] = [await learner.visit("lessons/my-work.html"), await openToday(open, "lessons/my-work.html", STILL)];
+    const [download] = await Promise.all([tab.waitForEvent("download"), button(tab, "Save to a file").click()]);
+    await other.locator("input[type=file]").setInputFiles(await download.path());
+    await atRest(other);
+    await other.goto(`${TODAY.url}#/lessons`);
+    await learner.check(other);
+  }));
+}
+
+test("forgetting the answers takes the challenge's tick away", page(async ({ open }) => {
+  const learner = new Learner(await openToday(open, "#/challenges", { started: false }), 1);
+  await learner.solve();
+  await learner.visit(`${await challenge(learner.course).getAttribute("href")}&workbench=1`);
+  await learner.tab.getByRole("tab", { name: /^Runs/ }).click();
+  await button(learner.tab, "Forget my answers").click();
+  learner.isSolved = false;
+  await learner.check();
+}));
+
+test("the summary of the core says how much of it is left", page(async ({ open }) => {
+  const tab = await openToday(open, "#/learned", { started: false });
+  await tab.locator("hgroup:visible").getByText("0 of 6 core lessons done").waitFor();
+}));
+
+test("the plan leads back into a half-done round of the quiz, and scores that round alone", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/quiz.html", STILL);
+  let round;
+  for (const answers of [2, 1]) {
+    await tab.goto(`${TODAY.url}lessons/quiz.html`);
+    await reaches(tab, OPENING);
+    for (let number = 1; number <= answers; number += 1) {
+      await main(tab).click();
+      await reaches(tab, `question.${number}`);
+      await tab.locator("button.answer").first().click();
+      await reaches(tab, `answer.${number}`);
+    }
+    round = new URL(await address(tab)).search;
+  }
+  await tab.goto(`${TODAY.url}interview.html`);
+  const step = tab.locator('.plan [data-step="quiz"]');
+  await step.getByText(/^[01] of 1 right$/).waitFor();
+  await step.getByRole("link").click();
+  await reaches(tab, "answer.1");
+  assert.equal(new URL(tab.url()).search, round);
+}));
