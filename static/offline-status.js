@@ -1,9 +1,9 @@
-// The line at the foot of the start page: whether the site is saved for offline use, and the button that saves it.
+// Says whether the site is saved for offline use, with the button that saves it: in the menu, and at the foot of the start page.
 
-import { canSave, saveAfterFirstUse, savesData, startWorker } from "./offline.js";
-import { ROOT } from "./site.js";
+import { canSave, newestWorker, saveAfterFirstUse, savesData, startWorker } from "./offline.js";
 
-const WORDS = { saving: "Saving for offline use…", saved: "Ready offline", failed: "Not saved for offline use" };
+const ROOT = new URL("./", import.meta.url);
+const WORDS = { save: "Save for offline use", saving: "Saving for offline use…", saved: "Ready offline", failed: "Not saved for offline use" };
 
 const release = document.querySelector("meta[name=lockscope-build]")?.getAttribute("content") ?? "";
 
@@ -24,7 +24,7 @@ async function reaches(worker, ...states) {
  * @param {string} question `static/service-worker.js` lists the questions.
  */
 async function hasSaved(registration, question) {
-  const worker = registration.installing ?? registration.waiting ?? registration.active;
+  const worker = newestWorker(registration);
   if (!worker) return false;
   await reaches(worker, "installed", "activating", "activated");
   const answer = new Promise((resolve) => {
@@ -51,7 +51,7 @@ async function saveSite() {
  * @param {HTMLElement} button
  * @param {Promise<unknown>} loaded An update of the saved site waits for this, because the page needs the line first.
  */
-export async function showOfflineStatus(status, button, loaded) {
+export async function showOfflineStatus(status, button, loaded, afterUse = saveAfterFirstUse) {
   if (!canSave()) return;
   const say = (/** @type {string} */ words) => {
     status.textContent = words;
@@ -64,12 +64,20 @@ export async function showOfflineStatus(status, button, loaded) {
     say(await saveSite().catch(() => false) ? WORDS.saved : WORDS.failed);
   }
   button.addEventListener("click", save);
-  saveAfterFirstUse(save);
+  afterUse(save);
 
   const registration = await navigator.serviceWorker.getRegistration(ROOT).catch(() => undefined);
-  // Another site may have a worker in a folder above this one.
-  const wasSaved = registration?.scope === ROOT.href;
+  // Another site may have a worker in a folder above this one. A worker that keeps only single pages has no such cache.
+  const wasSaved = registration?.scope === ROOT.href && (await caches.keys()).some((name) => name.startsWith(`lockscope ${ROOT.pathname} `));
   if (wasSaved && !registration.installing && await hasSaved(registration, `has ${release}`)) say(WORDS.saved);
   else if (wasSaved && !savesData()) await loaded.then(save);
   else button.hidden = false;
+}
+
+export function showInMenu() {
+  const button = Object.assign(document.createElement("button"), { type: "button", textContent: WORDS.save, hidden: true });
+  const status = Object.assign(document.createElement("p"), { role: "status", tabIndex: -1 });
+  document.getElementById("save-work")?.after(button, status);
+  // Opening the menu of an article does not ask for the site.
+  return showOfflineStatus(status, button, Promise.resolve(), () => {});
 }

@@ -54,3 +54,11 @@ export function after(what, delayMs, act) {
     clearTimeout(timer);
   };
 }
+
+/**
+ * Acts once the page has loaded and is at rest.
+ * @param {() => unknown} act
+ */
+export function whenAtRest(act) {
+  after("rest", LONGEST_MS + 1, () => (pending.size > 0 || document.readyState !== "complete" ? whenAtRest(act) : act()));
+}

@@ -1,5 +1,6 @@
 // @ts-nocheck
-// Saves the site in the browser's cache, and serves it when the host does not answer.
+// Saves the site in the browser's cache, and serves it when the host does not answer. Until somebody asks for the whole
+// site, it keeps only the pages that were read.
 //
 // Pages come from the host whenever it answers, so no fault in saving can keep a visitor on an old site.
 // A release replaces the saved one only after all its files have arrived and passed their check. An open tab of an
@@ -16,6 +17,8 @@ const ROOT = new URL("./", location.href);
 /** Other sites on the same origin have caches too. */
 const PREFIX = `lockscope ${ROOT.pathname} `;
 const CACHE = PREFIX + RELEASE.id;
+const READ_PREFIX = `lockscope-read ${ROOT.pathname} `;
+const READ_CACHE = READ_PREFIX + RELEASE.id;
 /** The entry in the cache of an earlier release that lists the tabs which may still use it. */
 const TABS = new URL("tabs", ROOT).href;
 /** More downloads at once would slow a lesson that the reader opens meanwhile. */
@@ -27,7 +30,7 @@ const LOCKED = [401, 403];
 
 /** Whether an address contains the hash of its content. Such a file is the same in every release. */
 const isHashed = (url) => /\?v=|-[0-9a-f]{16}\//.test(url.slice(ROOT.href.length));
-const cacheNames = async () => (await caches.keys()).filter((name) => name.startsWith(PREFIX));
+const cacheNames = async (prefix = PREFIX) => (await caches.keys()).filter((name) => name.startsWith(prefix));
 const openTabs = async () => (await self.clients.matchAll({ includeUncontrolled: true })).map((tab) => tab.id);
 
 // ---- Saving --------------------------------------------------------------------------------------------------------
@@ -50,20 +53,41 @@ async function downloadFile(url, integrity) {
   return known ?? fetch(url, { integrity }).catch(() => fetch(url, { integrity, cache: "reload" }));
 }
 
-async function lackingFiles() {
-  const saved = new Set((await (await caches.open(CACHE)).keys()).map((request) => request.url));
+async function lackingFiles(cacheName = CACHE) {
+  const requests = await caches.has(cacheName) ? await (await caches.open(cacheName)).keys() : [];
+  const saved = new Set(requests.map((request) => request.url));
   const files = Object.entries(RELEASE.files).map(([address, integrity]) => [new URL(address, ROOT).href, integrity]);
   return files.filter(([url]) => !saved.has(url));
 }
 
-/** Saves the files that the cache lacks. An interrupted attempt therefore goes on where it stopped. */
-async function save() {
-  const cache = await caches.open(CACHE);
-  const lacking = (await lackingFiles()).values();
+/** Saves the files that a cache lacks. An interrupted attempt therefore goes on where it stopped. */
+async function fill(cacheName, isWanted) {
+  const cache = await caches.open(cacheName);
+  const lacking = (await lackingFiles(cacheName)).filter(([url]) => isWanted(url)).values();
   const work = async () => {
     for (const [url, integrity] of lacking) await cache.put(url, await (integrity ? downloadFile(url, integrity) : downloadPage(url)));
   };
   await Promise.all(Array.from({ length: AT_ONCE }, work));
+}
+
+async function save() {
+  await fill(CACHE, () => true);
+  for (const name of await cacheNames(READ_PREFIX)) await caches.delete(name);
+}
+
+/** The paths under which a page may be saved. Some hosts redirect to a path without `.html`, and readers bookmark that. */
+function namesOf(url) {
+  const path = new URL(url).pathname.replace(/\/$/, "/index.html");
+  return [path, `${path}.html`].map((name) => new URL(name, ROOT).href);
+}
+
+/** Keeps what a page has loaded. The browser's HTTP cache still has these files. */
+async function keepRead(urls) {
+  if ((await lackingFiles()).length === 0) return;
+  const read = new Set(urls.filter((url) => url.startsWith(ROOT)).flatMap((url) => [url, ...namesOf(url)]));
+  await fill(READ_CACHE, (url) => read.has(url));
+  // What was read in the release before this one still opens.
+  for (const name of (await cacheNames(READ_PREFIX)).slice(0, -2)) await caches.delete(name);
 }
 
 // ---- Earlier releases ----------------------------------------------------------------------------------------------
@@ -101,22 +125,27 @@ async function leaveIfRemoved(page) {
   // Some hosts answer every unknown path with a page.
   if (!GONE.includes(status) && !(ok && headers.get("Content-Type")?.startsWith("text/html"))) return;
   await self.registration.unregister();
-  for (const name of await cacheNames()) await caches.delete(name);
+  for (const name of [...await cacheNames(), ...await cacheNames(READ_PREFIX)]) await caches.delete(name);
 }
 
 // ---- Serving -------------------------------------------------------------------------------------------------------
 
-async function savedCopy(request, cacheName) {
-  const path = new URL(request.url).pathname.replace(/\/$/, "/index.html");
-  const find = (name) => caches.match(new URL(name, ROOT), { cacheName, ignoreVary: true });
-  // Some hosts redirect to a path without `.html`, and readers bookmark that.
-  return (await find(path)) ?? find(`${path}.html`);
+/** A file from the saved site, or else from the pages that were read, and whether it is of this release. */
+async function savedCopy(request) {
+  for (const cacheName of [await servingCache(), ...(await cacheNames(READ_PREFIX)).reverse()]) {
+    for (const url of namesOf(request.url)) {
+      const saved = await caches.match(url, { cacheName, ignoreVary: true });
+      if (saved) return { saved, isCurrent: [CACHE, READ_CACHE].includes(cacheName) };
+    }
+  }
+  return undefined;
 }
 
 /** The answer for a page that is not saved, such as the evidence. */
 function needsNetwork() {
   const page = `<!DOCTYPE html><html lang="en"><meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
-    <title>Offline · Lockscope</title><h1>This page needs a network</h1><p><a href="${ROOT}">The lessons</a> work without one.`;
+    <title>Offline · Lockscope</title><h1>This page needs a network</h1><p>Pages that you have read work without one, and
+    so do <a href="${ROOT}">the lessons</a> once the site is saved.`;
   return new Response(page, { status: 503, headers: { "Content-Type": "text/html; charset=utf-8" } });
 }
 
@@ -126,15 +155,14 @@ const ignore = () => undefined;
 async function hostFirst(event) {
   const { request } = event;
   const isPage = request.mode === "navigate";
-  const cacheName = await servingCache().catch(ignore);
-  const saved = cacheName && await savedCopy(request, cacheName).catch(ignore);
+  const { saved, isCurrent } = await savedCopy(request).catch(ignore) ?? {};
   if (!saved) return isPage ? fetch(request).catch(needsNetwork) : fetch(request);
   // Some hosts let a browser keep a page for minutes.
   const asked = isPage ? fetch(request, { cache: "no-cache" }) : fetch(request);
   if (isPage) event.waitUntil(asked.then((page) => leaveIfRemoved(page.clone())).catch(ignore));
   const answer = asked.then((response) => (response.status >= 500 || response.status === 429 ? saved : response), () => saved);
   // A copy that is known to be old must not win against a slow host.
-  if (cacheName !== CACHE || !saved.ok) return answer;
+  if (!isCurrent || !saved.ok) return answer;
   return Promise.race([answer, new Promise((resolve) => { setTimeout(resolve, PATIENCE_MS, saved); })]);
 }
 
@@ -149,11 +177,13 @@ async function isSaved(question) {
   return true;
 }
 
+/** Updates a site that was saved before. A worker without a release only deletes what is there. */
+async function update() {
+  if (!RELEASE.id || ((await cacheNames()).length > 0 && !navigator.connection?.saveData)) await save();
+}
+
 // This worker takes over even if saving fails, because the worker of version 0.2.0 never asks the host for a page.
-addEventListener("install", (event) => {
-  const saved = navigator.connection?.saveData ? Promise.resolve() : save().catch(ignore);
-  event.waitUntil(saved.then(() => self.skipWaiting()));
-});
+addEventListener("install", (event) => event.waitUntil(update().catch(ignore).then(() => self.skipWaiting())));
 addEventListener("activate", (event) => event.waitUntil(retireEarlierReleases().catch(ignore).then(() => self.clients.claim())));
 addEventListener("fetch", (event) => {
   const { request } = event;
@@ -162,7 +192,8 @@ addEventListener("fetch", (event) => {
   event.respondWith(!isPage && isHashed(request.url) ? cacheFirst(request) : hostFirst(event));
   if (isPage) event.waitUntil(deleteUnusedReleases());
 });
-// A page asks before it says "Ready offline", because something may have emptied the cache since.
+// A page sends what it has loaded. It also asks before it says "Ready offline", because something may have emptied the cache since.
 addEventListener("message", (event) => {
-  event.waitUntil(isSaved(event.data).catch(() => false).then((answer) => event.ports[0]?.postMessage(answer)));
+  if (event.data.read) event.waitUntil(keepRead(event.data.read).catch(ignore));
+  else event.waitUntil(isSaved(event.data).catch(() => false).then((answer) => event.ports[0]?.postMessage(answer)));
 });

@@ -1,11 +1,11 @@
 //! The file that a student hands in. It has answers, and no score.
 
 use lockscope_core::sim::{Table, sort_by_key};
-use lockscope_lesson::{FileKind, input};
+use lockscope_lesson::input;
 use serde::{Deserialize, Serialize};
 
 use crate::assignment::{Assignment, LONGEST_NAME, one_line};
-use crate::{saved_work, strings};
+use crate::strings;
 
 /// The key of the format's version. It also tells this file from other JSON.
 const MARK: &str = "lockscope_homework";
@@ -92,15 +92,6 @@ impl Submission {
         let [name, student_id] =
             [&read.name, &read.student_id].map(|text| one_line(text, LONGEST_NAME));
         Ok(Submission { name, student_id, ..read })
-    }
-}
-
-/// Reads a homework file, or a file from *My work*.
-pub(crate) fn submission(name: &str, bytes: &[u8]) -> Result<Submission, String> {
-    match FileKind::of(name, bytes) {
-        FileKind::SavedWork => saved_work::submission(bytes),
-        FileKind::Homework | FileKind::Empty | FileKind::Unknown => Submission::read(bytes),
-        other => Err(strings::other_kind(other)),
     }
 }
 

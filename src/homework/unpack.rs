@@ -4,11 +4,12 @@
 
 use std::io::{self, Cursor, Read};
 
+use lockscope_lesson::FileKind;
 use lockscope_lesson::input::MOST_BYTES;
 use zip::ZipArchive;
 
-use crate::strings;
-use crate::submission::{HandedIn, submission};
+use crate::submission::{HandedIn, Submission};
+use crate::{saved_work, strings};
 
 /// The size of an archive, and of all that is unpacked from it.
 pub const MOST_ARCHIVE_BYTES: u64 = 128 * MOST_BYTES;
@@ -96,6 +97,15 @@ impl Unpacker {
             }
         }
         if self.found.len() == files_before { Err(strings::EMPTY_ARCHIVE) } else { Ok(()) }
+    }
+}
+
+/// Reads a homework file, or a file from *My work*.
+fn submission(name: &str, bytes: &[u8]) -> Result<Submission, String> {
+    match FileKind::of(name, bytes) {
+        FileKind::SavedWork => saved_work::submission(bytes),
+        FileKind::Homework | FileKind::Empty | FileKind::Unknown => Submission::read(bytes),
+        other => Err(strings::other_kind(other)),
     }
 }
 

@@ -13,14 +13,14 @@ use super::article::Articles;
 use super::files::{Files, content_hash, versioned};
 use super::playground::PACKED;
 use super::program::{Program, WORKBENCH};
-use super::scripts::Imports;
+use super::scripts::{Imports, address_of};
 use super::style_sheet;
 use super::tools::Tools;
 use crate::pages::header::{AREAS, SHORTCUT};
 use crate::pages::tools::{CHEAT_SHEET, MODEL_ANSWERS};
 use crate::pages::{
-    ARTICLE, Areas, BUILD_TAGS, Course, FIGURE_PAGES, HAND_OUTS, SUMMARY_ROUTE, SUMMARY_TITLE,
-    Tool, WALK_THROUGH, html, report,
+    ARTICLE, Areas, BUILD_TAGS, Course, FIGURE_PAGES, HAND_OUTS, NOT_FOUND, SUMMARY_ROUTE,
+    SUMMARY_TITLE, Tool, WALK_THROUGH, html, report,
 };
 
 /// What the tags say.
@@ -155,7 +155,11 @@ pub fn complete(
     files: &Files,
 ) -> Result<String, String> {
     let stamp = html(&meta("name", "lockscope-build", id));
-    let tags = stamp + &tags_of(path, release, files)? + &no_script_style(path, files)?;
+    let mut tags = stamp + &tags_of(path, release, files)? + &no_script_style(path, files)?;
+    // The page for a wrong address does not know its own path.
+    if release.offline && page.contains(AREAS) && path != NOT_FOUND {
+        tags += &offline_script(path, release);
+    }
     let areas = Areas {
         lessons: release.lessons,
         tools: &release.tools.all,
@@ -177,6 +181,13 @@ pub fn complete(
         Some(tag) => page.replacen("<html lang=\"en\"", &format!("<html lang=\"{tag}\""), 1),
         None => page,
     })
+}
+
+/// The script that keeps a page for offline use. Other scripts import it by the same address.
+fn offline_script(path: &str, release: &Release<'_>) -> String {
+    let address =
+        "../".repeat(path.matches('/').count()) + &address_of("offline.js", &release.imports);
+    html(&Element::new("script").with("type", "module").with("id", "saves").with("src", address))
 }
 
 /// The media query `scripting` would do the same, but only from Chrome 120 on.
@@ -331,9 +342,6 @@ fn boot_script(
         .with("data-sweeper", &program.sweeper)
         .with("data-style", versioned("workbench.css", files)?)
         .with("data-lessons-version", &release.lessons_version);
-    if release.offline {
-        tag = tag.with("data-offline", "");
-    }
     let Some(page) = page else {
         let tag = tag.with("data-chunks", program.opening_files().join(" "));
         let tag = tag.with("data-stage-chunks", program.playground_files().join(" "));

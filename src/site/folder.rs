@@ -209,16 +209,33 @@ impl Folder {
     /// All problems in the order of their numbers, without their solutions.
     ///
     /// # Errors
-    /// A file is wrong.
+    /// A file is wrong, or two have the same id.
     pub fn problems(&self) -> Result<Vec<Problem>, String> {
         Ok(self.problems_with_solutions()?.into_iter().map(|file| file.problem).collect())
     }
 
     pub(crate) fn problems_with_solutions(&self) -> Result<Vec<ProblemFile>, String> {
-        let read = self.problem_files()?.into_iter().map(|name| self.problem(&name));
-        let mut problems = read.collect::<Result<Vec<_>, _>>()?;
+        let mut problems: Vec<ProblemFile> = Vec::new();
+        for name in self.problem_files()? {
+            let read = self.problem(&name)?;
+            self.check_id_is_free(&name, &read, &problems)?;
+            problems.push(read);
+        }
         problems.sort_by_key(|file| file.problem.number.unwrap_or(u32::MAX));
         Ok(problems)
+    }
+
+    pub(crate) fn check_id_is_free(
+        &self,
+        name: &str,
+        read: &ProblemFile,
+        others: &[ProblemFile],
+    ) -> Result<(), String> {
+        let (file, id) = (self.shown(name), &read.problem.id);
+        if others.iter().any(|other| other.problem.id == *id) {
+            return Err(format!("{file}:1:1: another problem has the id `{id}`; rename one file"));
+        }
+        Ok(())
     }
 
     /// The name that a file has on disk. It may have capitals, or end in `.txt`.

@@ -5,7 +5,7 @@ use serde_json::{Map, Value, json};
 use super::boot_tags::Release;
 use super::files::{Files, integrity, versioned};
 use super::pages::{FIGURE_PAGES, NOT_FOUND};
-use super::scripts::{MODULES, ON_DEMAND};
+use super::scripts::{MODULES, ON_DEMAND, address_of};
 
 const WORKER: &str = "service-worker.js";
 /// The release in the worker's source. With it, the worker saves nothing and drops earlier releases.
@@ -55,8 +55,7 @@ fn state_size(files: &mut Files) {
 /// The address by which the pages request a file.
 fn address(name: &str, release: &Release<'_>, files: &Files) -> Result<String, String> {
     if MODULES.contains(&name) || ON_DEMAND.contains(&name) {
-        // All imports share one version.
-        Ok(release.imports[0].replacen(MODULES[0], name, 1))
+        Ok(address_of(name, &release.imports))
     } else if name.starts_with("lessons/") {
         Ok(format!("{name}?v={}", release.lessons_version))
     } else if name.contains('/') {

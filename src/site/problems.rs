@@ -16,16 +16,11 @@ pub fn read_own(folder: &Folder, found: &mut Findings) -> Vec<ProblemFile> {
     let names = folder.list().unwrap_or_default().others;
     for name in names.iter().filter(|name| folder.is_problem(name)) {
         let Some(read) = found.keep(folder.problem(name)) else { continue };
-        let (file, id) = (folder.shown(name), &read.problem.id);
         if is_among_problems(name) {
-            if problems.iter().any(|other| other.problem.id == *id) {
-                found.errors.push(format!(
-                    "{file}:1:1: another problem has the id `{id}`; rename one file"
-                ));
-            }
+            found.keep(folder.check_id_is_free(name, &read, &problems));
             problems.push(read.clone());
         }
-        found.problems.push((file, read));
+        found.problems.push((folder.shown(name), read));
     }
     problems.sort_by_key(|file| file.problem.number.unwrap_or(u32::MAX));
     problems

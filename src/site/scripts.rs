@@ -32,6 +32,11 @@ pub const ON_DEMAND: [&str; 8] = [
 /// The addresses of the [`MODULES`].
 pub type Imports = [String; MODULES.len()];
 
+/// The address of a module, also of one that loads on demand. All share one version.
+pub fn address_of(name: &str, imports: &Imports) -> String {
+    imports[0].replacen(MODULES[0], name, 1)
+}
+
 /// Tells `site.js` which lessons the site has.
 pub fn list_lessons(stems: &str, files: &mut Files) {
     if let Some(script) = files.get_mut("site.js") {

@@ -16,8 +16,8 @@ const [READY, NOT_SAVED] = ["Ready offline", "Not saved for offline use"];
 
 /** Presses the button on a first visit. A site that was saved before looks after itself. */
 async function saveOffline(tab) {
-  const isFirstVisit = await tab.evaluate(async () => !await navigator.serviceWorker.getRegistration());
-  if (isFirstVisit) await tab.getByRole("button", { name: /^Save for offline use \(at most \d+ MB\)$/ }).click();
+  await tab.locator("#offline:not(:empty), #save-offline:not([hidden])").first().waitFor();
+  if (await tab.locator("#offline").innerText() === "") await tab.getByRole("button", { name: /^Save for offline use \(at most \d+ MB\)$/ }).click();
 }
 
 /** Wraps a test that starts with "Release 1" on a host, and a tab that has not seen it. */

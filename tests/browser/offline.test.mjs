@@ -5,6 +5,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { after, before, describe, test } from "node:test";
+import { eventually } from "./engines/poll.mjs";
 import { PHONE, button, dialog } from "./lesson_page.mjs";
 import { DIST, SUB_PATH, TYPES, launchWithProfile, running, sample, serveDist, shot } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS } from "./story.mjs";
@@ -165,5 +166,72 @@ describe("a phone that has saved the site", () => {
     }, [[...LESSON_IDS, ...CASE_IDS], NEXT_ID]);
     assert.deepEqual(lacking, []);
     assert.equal(await cacheCount(await open("")), 1);
+  });
+});
+
+describe("a phone that has only read some pages", () => {
+  const PAGES = ["", "article.html", "lessons/herd.html", "cheat-sheet.html"];
+  let server, profile, browser;
+  const requested = new Set();
+
+  /** Resolves once the worker has the page, and each script, style and module that the page has loaded. */
+  const isKept = (tab) => eventually(async () => assert.deepEqual(await tab.evaluate(async () => {
+    const loaded = performance.getEntriesByType("resource").map(({ name }) => name).filter((url) => /\.(js|json|css|wasm)\b/.test(url));
+    const urls = [location.href.replace(/#.*/, "").replace(/\/$/, "/index.html"), ...loaded];
+    return (await Promise.all(urls.map(async (url) => (await caches.match(url) ? [] : [url])))).flat();
+  }), []));
+
+  before(async () => {
+    Object.assign(host, { isDown: false, isNext: () => false });
+    const noting = (request, response) => requested.add(request.url) && intercept(request, response);
+    [server, profile] = await Promise.all([serveDist({ site: DIST, intercept: noting }), mkdtemp(join(tmpdir(), "lockscope-profile-"))]);
+    browser = await launchWithProfile(profile, PHONE);
+    for (const address of PAGES) {
+      const tab = await browser.newPage();
+      await tab.goto(server.url + address);
+      await tab.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
+      await isKept(tab);
+      await tab.close();
+    }
+    await browser.close();
+    browser = await launchWithProfile(profile, PHONE);
+  });
+
+  after(async () => {
+    await browser?.close();
+    await server.close();
+    await rm(profile, { recursive: true, force: true, maxRetries: 5 });
+  });
+
+  test("opens them again without a network, and has downloaded no other page", async () => {
+    assert.deepEqual([...requested].filter((url) => url.endsWith(".html") && !["index.html", ...PAGES].includes(url.slice(SUB_PATH.length))), []);
+    host.isDown = true;
+    const tab = await browser.newPage();
+    await tab.goto(server.url);
+    await tab.locator(".stage[data-run-hash]").waitFor();
+    await tab.goto(`${server.url}article.html`);
+    await tab.locator("#pause [aria-valuetext]").press("ArrowRight");
+    await tab.getByText("paused for 14.25 s").first().waitFor({ state: "attached" });
+    await tab.goto(`${server.url}lessons/herd.html`);
+    await tab.locator(".stage[data-run-hash], #race").waitFor();
+    await tab.goto(`${server.url}cheat-sheet.html`);
+    await tab.getByRole("rowheader", { name: "Redlock" }).waitFor();
+    await tab.goto(`${server.url}lessons/redlock.html`);
+    await tab.getByRole("heading", { name: "This page needs a network" }).waitFor();
+  });
+
+  test("saves the site and the reader's work from the article's menu", async () => {
+    host.isDown = false;
+    const tab = await browser.newPage();
+    await tab.goto(`${server.url}article.html`);
+    await button(tab, "Menu").click();
+    await button(tab, "Save for offline use").waitFor();
+    await shot(tab, "offline-menu");
+    await button(tab, "Save for offline use").click();
+    await tab.getByRole("status").getByText("Ready offline").waitFor();
+    assert.equal(await tab.evaluate(async () => (await caches.keys()).length), 1);
+    host.isDown = true;
+    await tab.getByRole("link", { name: "Save my work" }).click();
+    await button(tab, "Save to a file").waitFor();
   });
 });

@@ -7,6 +7,7 @@ import { button } from "./lesson_page.mjs";
 import { ALL_CASES, page, running, seeds } from "./lib.mjs";
 import { address, atRest } from "./rest.mjs";
 import { TODAY, main, nextSlide, openToday, reaches, slide } from "./story.mjs";
+import { showTools } from "./workbench.mjs";
 
 const STILL = { reducedMotion: "reduce" };
 const STEPS = ALL_CASES ? 30 : 12;
@@ -131,8 +132,7 @@ for (const seed of seeds(1, 10, { first: 1 })) {
 test("forgetting the answers takes the challenge's tick away", page(async ({ open }) => {
   const learner = new Learner(await openToday(open, "#/challenges", { started: false }), 1);
   await learner.solve();
-  await learner.visit(`${await challenge(learner.course).getAttribute("href")}&workbench=1`);
-  await learner.tab.getByRole("tab", { name: /^Runs/ }).click();
+  await showTools(learner.tab);
   await button(learner.tab, "Forget my answers").click();
   learner.isSolved = false;
   await learner.check();

@@ -126,3 +126,40 @@ test("the sandbox opens on an example that runs, and a draft outlasts a later vi
   await tab.goto(new URL("sandbox.html?again", tab.url()).href);
   assert.equal(await program(tab).inputValue(), "sleep 7s");
 }));
+
+test("a link from Share has the program that was typed and not yet run", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html");
+  await program(tab).fill("sleep 7s");
+  await button(tab, "Share").click();
+  await dialog(tab).waitFor();
+  const other = await openToday(open, below(await address(tab)));
+  assert.equal(await program(other).inputValue(), "sleep 7s");
+}));
+
+test("a run keeps a name that was typed and not confirmed", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html");
+  await tab.getByText("Save this run").click();
+  await tab.getByRole("textbox", { name: "Name of this run" }).fill("Monday");
+  await program(tab).click();
+  await button(tab, "Monday").waitFor();
+}));
+
+test("a second incident keeps the answers, the third client and the changed program", page(async ({ open }) => {
+  const tab = await openToday(open, "lessons/sandbox.html");
+  await button(tab, "Rebuild my incident").click();
+  await dialog(tab).getByLabel(/^3\./).fill("20");
+  await button(tab, "Show the run").click();
+  await tab.locator("summary", { hasText: "Clients" }).click();
+  await button(tab, "Add a client").click();
+  const changed = `${(await program(tab).inputValue()).trim()}\nsleep 7s`;
+  await program(tab).fill(changed);
+  await program(tab).press("Control+Enter");
+
+  await button(tab, "Rebuild my incident").click();
+  assert.equal(await dialog(tab).getByLabel(/^3\./).inputValue(), "20");
+  await dialog(tab).getByLabel(/^3\./).fill("40");
+  await button(tab, "Show the run").click();
+  await tab.getByText("Client A is paused for 60 s before its write.").first().waitFor();
+  assert.equal(await program(tab).inputValue(), changed);
+  assert.equal(await client(tab, "C").count(), 1);
+}));

@@ -7,7 +7,7 @@ use lockscope_core::systems::Registry;
 
 use super::pieces::{HEARTBEAT, Job, Step, WORK};
 use super::setup::{Client, Setup};
-use crate::Lesson;
+use crate::{Lesson, Variant};
 
 /// A fault outlasts the TTL by half of it, and at least by this. Some systems notice an expiry late.
 const PAST_TTL: Micros = Micros::from_secs(5);
@@ -72,7 +72,21 @@ impl Incident {
     /// Says why the system cannot run with these answers.
     pub fn build(&self, sandbox: &Lesson) -> Result<(Setup, Vec<String>), String> {
         let setup = self.setup();
-        let variant = setup.variant(sandbox).ok_or("the sandbox has no such system")?;
+        let edits = self.edits(sandbox, setup.variant(sandbox))?;
+        Ok((setup, edits))
+    }
+
+    /// Whether both sets of answers give the same programs. The TTL and the trouble are edits.
+    pub fn has_programs_of(&self, other: &Incident) -> bool {
+        self.setup() == other.setup()
+    }
+
+    /// The TTL and the trouble as edits of a variant.
+    ///
+    /// # Errors
+    /// Says why the variant cannot run with these answers.
+    pub fn edits(&self, sandbox: &Lesson, variant: Option<Variant>) -> Result<Vec<String>, String> {
+        let variant = variant.ok_or("the sandbox has no such system")?;
         let compile = |edits: &[String]| {
             run::compile(&sandbox.scenario_of(&variant), edits, &Registry::standard())
                 .map_err(|errors| errors.into_iter().next().map(|e| e.message).unwrap_or_default())
@@ -83,7 +97,7 @@ impl Incident {
             .filter(|key| ![Micros::ZERO, self.ttl].contains(&settings.duration(key)));
         let mut edits = Vec::from_iter(ttl.map(|key| format!("set {key} {}", self.ttl)));
         edits.extend(self.faults(&Run::of(compile(&edits)?)));
-        Ok((setup, edits))
+        Ok(edits)
     }
 
     fn setup(&self) -> Setup {

@@ -3,6 +3,7 @@
 //! It is static, and stands outside the part of a page that the program draws.
 
 use lockscope_diagram::{Element, tag, text_tag};
+use lockscope_state::saved_work::work_file::PAGE;
 use lockscope_state::strings;
 
 use super::html::html;
@@ -27,8 +28,9 @@ pub fn header(home: &str) -> String {
     };
     let close = button("quietly close-popover", strings::CLOSE).with("popovertargetaction", "hide");
     // A small window has no room for search and help in the header, so its menu has them.
-    let in_menu =
-        tag("div", "menu-only", [search_link(home), help.clone(), about, report::link(up), close]);
+    let work = text_tag("a", "", "Save my work").with("href", format!("{up}lessons/{PAGE}.html"));
+    let links = [search_link(home), work.with("id", "save-work"), help.clone(), about];
+    let in_menu = tag("div", "menu-only", links.into_iter().chain([report::link(up), close]));
     format!(
         "<header class=\"top\" lang=\"en\">{}\
          <nav id=\"areas\" popover aria-label=\"Lockscope\">{AREAS}{}</nav>{SHORTCUT}{}{}{}{}</header>",

@@ -120,7 +120,8 @@ fn a_file_of_saved_work_counts_with_its_latest_answers() {
 fn without_a_number_one_browsers_later_file_counts_and_so_does_a_namesakes() {
     let files = [(1, "aa", WRONG), (2, "aa bb", RIGHT), (3, "cc", WRONG)];
     let files = files.map(|(saved_ms, profiles, program)| {
-        let own = Submission { saved_ms, profiles: profiles.into(), ..submission("Ada", &[program]) };
+        let own =
+            Submission { saved_ms, profiles: profiles.into(), ..submission("Ada", &[program]) };
         HandedIn::new(&saved_ms.to_string(), Submission::read(own.write().as_bytes()))
     });
     let counting = gradebook(&files).rows.into_iter().filter(|row| row.counts);

@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use lockscope_lesson::Lesson;
 use lockscope_lesson::sandbox::{ProgramSetup, SANDBOX};
-use lockscope_state::action::{EditAction, PlaybackAction};
+use lockscope_state::action::{EditAction, PageAction, PlaybackAction};
+use lockscope_state::page::DialogKind;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
@@ -65,6 +66,21 @@ pub fn use_playing_draft(draft: &Draft) {
             } else {
                 PlaybackAction::Pause
             }));
+        }
+    });
+}
+
+/// Lets *Share* run the draft first, so that the link has what the editors show. A draft with
+/// mistakes closes the dialog.
+#[hook]
+pub fn use_shared_draft(draft: &Draft) {
+    let draft = draft.clone();
+    use_effect_with(draft.page.state.page.dialog(), move |dialog| {
+        if *dialog == Some(DialogKind::Share) && draft.is_ahead() {
+            draft.running(|_, _, ()| ()).emit(());
+            if draft.setup.refusal(draft.page.state.lesson()).is_some() {
+                draft.page.to.dispatch(Action::Page(PageAction::Dialog(None)));
+            }
         }
     });
 }

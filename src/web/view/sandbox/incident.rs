@@ -1,40 +1,65 @@
 //! The dialog that builds a run from five answers about an incident.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use lockscope_core::sim::Micros;
+use lockscope_lesson::Variant;
 use lockscope_lesson::sandbox::{Incident, Job, Trouble, systems};
 use lockscope_state::action::EditAction;
-use lockscope_state::{Action, strings};
+use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use super::panel::system_choice;
 use super::seconds_field::SecondsField;
 use crate::browser::dispatch::StateProps;
 use crate::view::dialogs::frame::{Dialog, close};
 use crate::view::widgets::{Choice, toggle};
+
+thread_local! {
+    /// The answers from which the sandbox's programs began.
+    static BUILT: RefCell<Option<Incident>> = RefCell::default();
+}
+
+/// The programs now begin from something else.
+pub fn forget_incident() {
+    BUILT.set(None);
+}
+
+/// The setup's text and its edits. A new TTL or trouble keeps what the learner has changed since.
+fn build(incident: &Incident, state: &State) -> Result<(String, Vec<String>), String> {
+    let (lesson, shown) = (state.lesson(), state.program_setup());
+    let built = BUILT.with_borrow(Clone::clone).filter(|_| shown.system == incident.system);
+    if built.is_some_and(|built| built.has_programs_of(incident)) {
+        return Ok((shown.to_string(), incident.edits(lesson, shown.variant(lesson))?));
+    }
+    incident.build(lesson).map(|(setup, edits)| (setup.to_string(), edits))
+}
 
 #[component]
 pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
     let offered = use_memo((), |()| Vec::from_iter(systems(state.lesson()).cloned()));
     let shown = state.program_setup().system;
     let first = offered.iter().find(|system| system.name == shown).or(offered.first());
-    let answers = use_state_eq(|| Incident {
-        system: first.map_or(shown, |system| system.name.clone()),
-        job: Job::Deposit,
-        ttl: Micros::from_secs(10),
-        renews: false,
-        work: Micros::from_secs(3),
-        trouble: Trouble::Pause,
+    let answers = use_state_eq(|| {
+        let system = first.map_or(shown, |system| system.name.clone());
+        let Some(built) = BUILT.with_borrow(Clone::clone) else {
+            let (ttl, work) = (Micros::from_secs(10), Micros::from_secs(3));
+            let (job, trouble) = (Job::Deposit, Trouble::Pause);
+            return Incident { system, job, ttl, renews: false, work, trouble };
+        };
+        let settings = &state.show().run.compiled.settings;
+        let ttl = settings.ttl_key().map(|key| settings.duration(key));
+        Incident { system, ttl: ttl.filter(|ttl| *ttl != Micros::ZERO).unwrap_or(built.ttl), ..built }
     });
     let wrong = use_state_eq(|| None::<String>);
-    let (incident, lesson, sender, refuse) =
-        ((*answers).clone(), state.lesson().clone(), to.clone(), wrong.setter());
+    let (incident, shown, sender, refuse) =
+        ((*answers).clone(), state.clone(), to.clone(), wrong.setter());
     let onsubmit = Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
-        match incident.build(&lesson) {
+        match build(&incident, &shown) {
             Ok((setup, edits)) => {
-                sender.dispatch(Action::Edit(EditAction::Build(setup.to_string(), Rc::new(edits))));
+                BUILT.set(Some(incident.clone()));
+                sender.dispatch(Action::Edit(EditAction::Build(setup, Rc::new(edits))));
                 close(&sender).emit(());
             }
             Err(why) => refuse.set(Some(why)),
@@ -101,4 +126,16 @@ fn choice<T: Copy>(
         all.iter().copied().find(|option| words(*option) == chosen).unwrap_or(now)
     });
     html! { <Choice {label} class="stack" {options} value={words(now)} {on_choice} /> }
+}
+
+/// The dropdown of the sandbox's systems.
+pub fn system_choice<'a>(
+    systems: impl Iterator<Item = &'a Variant>,
+    label: &'static str,
+    value: String,
+    on_choice: Callback<String>,
+) -> Html {
+    let options: Vec<_> =
+        systems.map(|system| (system.name.clone(), system.title.clone())).collect();
+    html! { <Choice {label} class="stack" {options} {value} {on_choice} /> }
 }

@@ -1,6 +1,5 @@
 //! Arranges the sandbox's controls.
 
-use lockscope_lesson::Variant;
 use lockscope_lesson::sandbox::{Example, services};
 use lockscope_narrate::isolated;
 use lockscope_state::page::DialogKind;
@@ -8,7 +7,8 @@ use lockscope_state::{Destination, State, strings};
 use yew::prelude::*;
 
 use super::clients::clients;
-use super::draft::{Draft, last_typed, use_playing_draft, use_setup_draft};
+use super::draft::{Draft, last_typed, use_playing_draft, use_setup_draft, use_shared_draft};
+use super::incident::{forget_incident, system_choice};
 use super::saving::Saving;
 use super::texts::use_texts;
 use crate::browser::dispatch::StateProps;
@@ -17,7 +17,6 @@ use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::frame::opener;
 use crate::view::editor::storage_note;
 use crate::view::translation::translatable;
-use crate::view::widgets::Choice;
 use crate::view::workbench::edits::faults;
 
 /// An example in place of the empty sandbox, unless a link or a draft has something for it.
@@ -45,6 +44,7 @@ pub fn sandbox(props: &StateProps) -> Html {
 fn Controls(page: &StateProps) -> Html {
     let (state, draft) = (&page.state, use_setup_draft(page));
     use_playing_draft(&draft);
+    use_shared_draft(&draft);
     let texts = use_texts(&draft);
     let system = draft.setup.system.clone();
     let examples = use_memo(system.clone(), |_| draft.setup.examples(state.lesson()));
@@ -93,7 +93,10 @@ fn starters(page: &StateProps, draft: &Draft, examples: &[&'static Example]) -> 
         <p class="acts starters">
             <span class="quiet">{ strings::START_FROM }</span>
             for example in examples.iter().copied() {
-                { button(example.title, draft.running(move |setup, lesson, _| *setup = setup.with_example(example, lesson))) }
+                { button(example.title, draft.running(move |setup, lesson, _| {
+                    forget_incident();
+                    *setup = setup.with_example(example, lesson);
+                })) }
             }
             if let Some(last) = last {
                 { button(strings::LAST_TYPED, draft.running(move |setup, _, _| setup.clone_from(&last))) }
@@ -101,16 +104,4 @@ fn starters(page: &StateProps, draft: &Draft, examples: &[&'static Example]) -> 
             { opener(&page.to, DialogKind::Incident, strings::MY_INCIDENT) }
         </p>
     }
-}
-
-/// The dropdown of the sandbox's systems.
-pub fn system_choice<'a>(
-    systems: impl Iterator<Item = &'a Variant>,
-    label: &'static str,
-    value: String,
-    on_choice: Callback<String>,
-) -> Html {
-    let options: Vec<_> =
-        systems.map(|system| (system.name.clone(), system.title.clone())).collect();
-    html! { <Choice {label} class="stack" {options} {value} {on_choice} /> }
 }

@@ -16,8 +16,7 @@ use crate::view::translation::translatable;
 pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
     let field = use_node_ref();
     let (typed, sender, id) = (field.clone(), to.clone(), state.work.branch());
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
+    let save = Callback::from(move |()| {
         if let Some(field) =
             typed.cast::<HtmlInputElement>().filter(|field| !field.value().trim().is_empty())
         {
@@ -25,6 +24,8 @@ pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
             sender.dispatch(Action::Page(PageAction::Notice(strings::RUN_SAVED)));
         }
     });
+    let onsubmit = save.reform(|event: SubmitEvent| event.prevent_default());
+    let onchange = save.reform(|_: Event| ());
     let shown = state.clone();
     let download = Callback::from(move |_: MouseEvent| {
         browser::save(LESSON_FILE_NAME, "text/markdown", &shown.lesson_file());
@@ -49,7 +50,7 @@ pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
         <details class="setup-part saving">
             <summary><h2>{ strings::frame::SAVE_THIS_RUN }</h2></summary>
             if state.variant() > 0 {
-                <form {onsubmit}>
+                <form {onsubmit} {onchange}>
                     <input
                         type="text"
                         ref={field}

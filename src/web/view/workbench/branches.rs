@@ -225,28 +225,34 @@ fn Rename(props: &RenameProps) -> Html {
         };
     }
     let (to, id, typed, cancel) = (props.to.clone(), props.id, field.clone(), edit.clone());
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
+    let given = props.given.clone().unwrap_or_default();
+    let (before, restored) = (given.clone(), field.clone());
+    // A browser sends this before `submit`, and also when the learner goes elsewhere.
+    let onchange = Callback::from(move |_: Event| {
         if let Some(field) = typed.cast::<HtmlInputElement>() {
             to.dispatch(Action::Work(WorkAction::Rename(id, field.value())));
         }
+    });
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
         edit(false);
     });
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
+        if let Some(field) = restored.cast::<HtmlInputElement>().filter(|_| event.key() == "Escape") {
+            field.set_value(&before);
             event.stop_propagation();
             cancel(false);
         }
     });
     html! {
-        <form {onsubmit} {onkeydown}>
+        <form {onsubmit} {onchange} {onkeydown}>
             <input
                 type="text"
                 id="branch-name"
                 ref={field}
                 autocomplete="off"
                 maxlength={LONGEST_NAME.to_string()}
-                value={props.given.clone().unwrap_or_default()}
+                value={given}
                 aria-label={strings::NAME_IT}
             />
             <button type="submit" class="plain">{ strings::RENAME }</button>
