@@ -76,12 +76,14 @@ impl Unpacker {
         }
         let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(|_| strings::DAMAGED_ARCHIVE)?;
         // The documents of office programs are zip archives too.
-        if zip.file_names().any(|name| ["[Content_Types].xml", "mimetype"].contains(&name)) {
+        if ["[Content_Types].xml", "mimetype"].iter().any(|name| zip.index_for_name(name).is_some())
+        {
             return Err(strings::NO_HOMEWORK);
         }
         let (files_before, bytes_before) = (self.found.len(), self.read_bytes);
         for index in 0..zip.len() {
-            let inner = name_of(&mut zip, index);
+            let inner =
+                zip.name_for_index(index).and_then(Result::ok).unwrap_or_default().into_owned();
             if inner.ends_with(['/', '\\']) || is_clutter(&inner) {
                 continue;
             }
@@ -107,15 +109,6 @@ fn submission(name: &str, bytes: &[u8]) -> Result<Submission, String> {
         FileKind::Homework | FileKind::Empty | FileKind::Unknown => Submission::read(bytes),
         other => Err(strings::other_kind(other)),
     }
-}
-
-/// The format expects code page 437 unless a flag says UTF-8. macOS writes UTF-8 without that flag.
-fn name_of(zip: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> String {
-    let utf8 = zip
-        .by_index_raw(index)
-        .ok()
-        .and_then(|file| String::from_utf8(file.name_raw().into()).ok());
-    utf8.unwrap_or_else(|| zip.name_for_index(index).unwrap_or_default().into())
 }
 
 fn is_archive(bytes: &[u8]) -> bool {

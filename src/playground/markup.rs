@@ -20,7 +20,7 @@ pub fn button(class: &str, press: &str, words: &str) -> Element {
 /// One tab for each variant of the file.
 pub fn tabs(play: &Play, chosen: usize) -> Element {
     // The comparison is about all of them.
-    let chosen = Some(chosen).filter(|_| play.mode != Mode::Comparison);
+    let chosen = (play.mode != Mode::Comparison).then_some(chosen);
     let tabs = play.file.lesson.variants.iter().enumerate().map(|(index, variant)| {
         let tab = button("", "tab", &isolated(&variant.title)).with("data-tab", index);
         tab.with("aria-pressed", Some(index) == chosen)

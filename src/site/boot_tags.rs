@@ -186,7 +186,7 @@ pub fn complete(
 /// The script that keeps a page for offline use. Other scripts import it by the same address.
 fn offline_script(path: &str, release: &Release<'_>) -> String {
     let address =
-        "../".repeat(path.matches('/').count()) + &address_of("offline.js", &release.imports);
+        "../".repeat(path.matches('/').count()) + &address_of("offline.js", release.imports);
     html(&Element::new("script").with("type", "module").with("id", "saves").with("src", address))
 }
 

@@ -14,7 +14,7 @@ const JOURNEYS = ["chromium", "first_visit"];
 const SLOW = [
   "layouts", "webkit", "measure", "homework_series", "accessibility", "kept_work", "hosting", "keyboard", "firefox", "touch", "playground", "translation", "stage", "saved_work", "offline", "home",
   "article", "problem", "workbench", "installed", "story", "one_thumb", "homework", "advisor", "frame", "drag", "class", "finding", "cluster", "adversary", "interview",
-  "debate", "print", "perspective", "sweep", "released", "long_run", "sandbox", "takeover", "determinism", "tasks", "startup", "stills", "worksheet",
+  "debate", "print", "perspective", "sweep", "released", "long_run", "sandbox", "progress", "takeover", "determinism", "tasks", "startup", "stills", "worksheet",
 ];
 /** Tests often wait for the page's timers, so three processes for two cores keep them busy. More only slow each other. */
 const PROCESSES = Math.ceil(1.5 * availableParallelism());

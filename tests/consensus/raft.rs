@@ -207,7 +207,7 @@ fn whatever_happens_no_committed_entry_is_lost_and_no_read_is_stale() {
             let touches = |m: &(usize, usize, _)| [Some(m.0), Some(m.1)].contains(&cut_off);
             let step = match (draws.up_to(39), cluster.messages.get(index)) {
                 (0, _) => {
-                    cut_off = Some(server).filter(|_| cut_off.is_none());
+                    cut_off = cut_off.is_none().then_some(server);
                     Step::Heartbeat(server)
                 }
                 (1, _) => Step::Restart(server),

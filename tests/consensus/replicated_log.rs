@@ -141,9 +141,7 @@ impl Storm {
 
     /// Repairs all faults, then checks that the servers agree on new proposals.
     fn mend(&mut self) -> Result<(), String> {
-        for cut in &mut self.ensemble.cut {
-            *cut = false;
-        }
+        self.ensemble.cut.fill(false);
         for server in 0..self.ensemble.of() {
             self.start(server)?;
         }

@@ -11,8 +11,8 @@ use crate::{programs, python, servers};
 /// The page's compilation target.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// The oldest Node.js whose test runner knows the options we use.
-const NODE_MIN: (u32, u32) = (20, 11);
+/// The oldest major version of Node.js that the build and the tests run on.
+const NODE_MIN: u32 = 26;
 
 /// Makes sure that the toolchain can compile for the browser.
 pub fn wasm_target() -> Result<(), String> {
@@ -86,8 +86,7 @@ fn all_provided(tests: &str, results: [Result<(), String>; 2]) -> Result<(), Str
 
 fn node() -> Result<(), String> {
     let how = format!(
-        "Node.js {}.{} or newer with npm is needed: from nodejs.org, or your system's packages.",
-        NODE_MIN.0, NODE_MIN.1
+        "Node.js {NODE_MIN} or newer with npm is needed: from nodejs.org, or your system's packages."
     );
     let Some(version) = ask(program("node").arg("--version")) else {
         return Err(format!("Node.js was not found. {how}"));
@@ -102,11 +101,8 @@ fn node() -> Result<(), String> {
 }
 
 fn is_new_enough(version: &str) -> bool {
-    let mut numbers = version.trim_start_matches('v').split('.').map(str::parse::<u32>);
-    match (numbers.next(), numbers.next()) {
-        (Some(Ok(major)), Some(Ok(minor))) => (major, minor) >= NODE_MIN,
-        _ => false,
-    }
+    let major = version.trim_start_matches('v').split('.').next();
+    major.and_then(|major| major.parse().ok()).is_some_and(|major: u32| major >= NODE_MIN)
 }
 
 /// Installs the packages of a folder's lock file, unless they are up to date.
@@ -136,9 +132,9 @@ mod tests {
 
     #[test]
     fn versions_compare_as_numbers() {
-        assert!(is_new_enough("v20.11.0"));
+        assert!(is_new_enough("v26.0.0"));
         assert!(is_new_enough("v100.0.0"));
-        assert!(!is_new_enough("v20.9.0"));
+        assert!(!is_new_enough("v24.11.0"));
         assert!(!is_new_enough("v8.20.0"));
         assert!(!is_new_enough("nonsense"));
     }

@@ -12,7 +12,7 @@ runs:
     - uses: actions/setup-node@v7
       with:
         # The oldest one that xtask accepts.
-        node-version: 20
+        node-version: 26
     # Installs the toolchain of rust-toolchain.toml.
     - run: rustup toolchain install
       shell: bash

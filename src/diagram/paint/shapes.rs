@@ -170,7 +170,7 @@ fn bracket(area: &Area, role: Role) -> Primitive {
 
 /// A slim bar. Its pattern and a letter beside it identify the client.
 pub(super) fn client_bar(area: &Area, whose: u16, role: Role, outlined: bool) -> Primitive {
-    let outline = Some(pen(role, 13, Dash::Solid)).filter(|_| outlined);
+    let outline = outlined.then(|| pen(role, 13, Dash::Solid));
     match whose % 4 {
         0 => filled(area, None, Fill::Solid(role), 0),
         1 => filled(area, outline, Fill::Tint(role), 0),

@@ -66,8 +66,9 @@ impl<'r> Account<'r> {
     /// Goes on to a later moment.
     pub fn advance(&mut self, moment: Moment) {
         let run = self.run;
-        for index in self.moment.count()..moment.count().min(run.record.events.len()) {
-            self.hear(EventId(index as u32), &run.record.events[index]);
+        let events = run.record.events.iter().enumerate().take(moment.count());
+        for (index, event) in events.skip(self.moment.count()) {
+            self.hear(EventId(index as u32), event);
         }
         self.moment = moment;
         self.truths.splice(.., moment.truths(run));

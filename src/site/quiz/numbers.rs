@@ -77,7 +77,7 @@ impl Numbers {
         let rules =
             String::from_iter(template.answers.iter().map(|answer| answer.rule.get_ref().as_str()));
         let hash = Sha256::digest(format!("{} {self} {rules}", template.id.get_ref()));
-        format!("{hash:x}")[..7].into()
+        format!("{:07x}", u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]]) >> 4)
     }
 
     /// The index of the one answer whose rule holds.

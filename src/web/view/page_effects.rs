@@ -20,7 +20,7 @@ pub fn use_address(state: &Shared<State>) {
     let moving = state.playback().playing
         || state.current.editing().drag.is_some()
         || state.current.editing().tuning;
-    let at_rest = Some(state).filter(|_| !moving);
+    let at_rest = (!moving).then_some(state);
     let opening = use_mut_ref(|| {
         at_rest.filter(|_| !site::route().contains('?')).map(|state| Route::of(state))
     });

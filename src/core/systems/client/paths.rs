@@ -144,9 +144,7 @@ fn lock_change(instr: &Instr<Op>) -> Option<(LockId, bool)> {
         Instr::Call(Op::Own(_, own)) => match own.get() {
             Some(&Declaration::Locked(lock, ..)) => Some((lock, true)),
             Some(&Declaration::Unlocked(lock)) => Some((lock, false)),
-            None => {
-                Some((own.role.key?.0, own.role.ask? == Ask::Acquire)).filter(|_| own.ends_section)
-            }
+            None => own.ends_section.then_some((own.role.key?.0, own.role.ask? == Ask::Acquire)),
         },
         _ => None,
     }

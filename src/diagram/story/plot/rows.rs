@@ -337,7 +337,7 @@ impl Builder<'_> {
         let is_prompt = self.is_recent(plot.sent(id).at);
         if has_gone_on || !is_prompt {
             self.show_told_departures(None);
-            row = self.place(id, Leg::Arrival, Some(row).filter(|_| is_prompt));
+            row = self.place(id, Leg::Arrival, is_prompt.then_some(row));
             self.placed.split.insert(id);
         }
         self.record_activity(receiver, row, called);

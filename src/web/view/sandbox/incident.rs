@@ -49,7 +49,11 @@ pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
         };
         let settings = &state.show().run.compiled.settings;
         let ttl = settings.ttl_key().map(|key| settings.duration(key));
-        Incident { system, ttl: ttl.filter(|ttl| *ttl != Micros::ZERO).unwrap_or(built.ttl), ..built }
+        Incident {
+            system,
+            ttl: ttl.filter(|ttl| *ttl != Micros::ZERO).unwrap_or(built.ttl),
+            ..built
+        }
     });
     let wrong = use_state_eq(|| None::<String>);
     let (incident, shown, sender, refuse) =

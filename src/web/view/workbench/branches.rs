@@ -238,7 +238,8 @@ fn Rename(props: &RenameProps) -> Html {
         edit(false);
     });
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if let Some(field) = restored.cast::<HtmlInputElement>().filter(|_| event.key() == "Escape") {
+        if let Some(field) = restored.cast::<HtmlInputElement>().filter(|_| event.key() == "Escape")
+        {
             field.set_value(&before);
             event.stop_propagation();
             cancel(false);
