@@ -5,7 +5,7 @@ import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { counted } from "./pending.js";
 import { showPlan } from "./plan.js";
-import { isDone } from "./progress.js";
+import { isDone, keepTypedAnswer, typedAnswer } from "./progress.js";
 import { showRevision } from "./revision.js";
 import { applyTheme } from "./theme.js";
 import { canStore, followStudent, siteStorage } from "./storage.js";
@@ -134,6 +134,8 @@ function grade(question) {
 }
 
 function finish(question) {
+  // The next attempt has to come from memory.
+  keepTypedAnswer(question.id, "");
   location.hash = grade(question) ?? "";
 }
 
@@ -146,12 +148,12 @@ function leave() {
 
 // ---- The way to a problem or a lesson, and back --------------------------------------------------------------------
 
-/** The reader may never return, so the ticks count now. The tab also keeps the answer for the way back. */
+/** The reader may never return, so the ticks count now. The tab also keeps them for the way back. */
 function leavePage() {
   if (!begun) return;
   const ticks = [...begun.querySelectorAll("input")].map((point) => point.checked);
   try {
-    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value, ticks, reviewBefore, wasAsked: seen.has(answering) }));
+    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, ticks, reviewBefore, wasAsked: seen.has(answering) }));
   } catch {
     // The reader then compares from memory.
   }
@@ -164,7 +166,6 @@ function returnToPage() {
     const kept = JSON.parse(siteStorage("session").getItem(KEY));
     siteStorage("session").removeItem(KEY);
     if (!kept || kept.id !== begun?.id) return;
-    ownAnswer.value = kept.typed;
     begun.querySelectorAll("input").forEach((point, index) => { point.checked = kept.ticks[index]; });
     ({ reviewBefore } = kept);
     if (kept.wasAsked) seen.add(answering);
@@ -183,7 +184,7 @@ function begin(question) {
   reviewBefore = reviews().get(question?.id);
   reviewSeen = reviewBefore;
   seen.clear();
-  ownAnswer.value = "";
+  ownAnswer.value = question ? typedAnswer(question.id) : "";
   for (const point of question?.querySelectorAll("input") ?? []) point.checked = false;
   for (const followUp of question?.querySelectorAll("details") ?? []) followUp.open = false;
   seconds = 0;
@@ -276,6 +277,7 @@ function show() {
   else scrollTo(0, 0);
 }
 
+ownAnswer.addEventListener("input", () => begun && keepTypedAnswer(begun.id, ownAnswer.value));
 byId("stop-clock").addEventListener("click", () => runClock(!ticking));
 for (const question of questions) question.querySelector("button").addEventListener("click", () => finish(question));
 addEventListener("hashchange", show);

@@ -14,7 +14,7 @@ const WORDS = {
   opened: "Opened",
   solved: "Solved",
   count: (/** @type {Count} */ { done, all }) => (done > 0 ? `${done} of ${all}` : ""),
-  score: (/** @type {Count} */ { done, all }) => (all > 0 ? `${done} of ${all} right` : ""),
+  score: (/** @type {Count} */ { done, all }) => (all > 0 ? `${done} of ${all} right${all < ROUND ? " so far" : ""}` : ""),
   next: (/** @type {string} */ step) => `Next: ${step}`,
 };
 

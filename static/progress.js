@@ -54,3 +54,7 @@ export const keepLastRound = (/** @type {string[]} */ questions) => write("last-
 /** The ids of the questions in the last full round that the learner has begun. The quiz's place belongs to that round. */
 export const fullRound = () => read("full-round")?.split("-");
 export const keepFullRound = (/** @type {string[]} */ questions) => write("full-round", questions.join("-"));
+
+/** What the learner has typed for a question of the interview, until they finish that question. */
+export const typedAnswer = (/** @type {string} */ question) => read(`answer.${question}`) ?? "";
+export const keepTypedAnswer = (/** @type {string} */ question, /** @type {string} */ text) => write(`answer.${question}`, text);

@@ -49,8 +49,8 @@ async function downloadPage(url) {
 
 async function downloadFile(url, integrity) {
   const known = isHashed(url) ? await caches.match(url, { ignoreVary: true }) : undefined;
-  // During an upload, the host may have sent an old file for this address, and the browser may have kept it.
-  return known ?? fetch(url, { integrity }).catch(() => fetch(url, { integrity, cache: "reload" }));
+  // The hash makes the browser's own copy safe to use. That copy may be an old file, which the host sent during an upload.
+  return known ?? fetch(url, { integrity, cache: "force-cache" }).catch(() => fetch(url, { integrity, cache: "reload" }));
 }
 
 async function lackingFiles(cacheName = CACHE) {

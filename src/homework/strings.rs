@@ -239,6 +239,7 @@ pub fn in_group(number: usize) -> String {
 pub(crate) const WITHOUT_GRADE: &str = "These could not be graded. Their rows give the causes.";
 pub(crate) const UNDECIDED: &str =
     "The adversary could not decide an answer, so it has no point. Read that program yourself.";
+pub(crate) const LACKS_NAME: &str = "The file has no name in it. Find out who handed it in.";
 pub(crate) const LACKS_NUMBER: &str =
     "The assignment requires a student number, and the file has none.";
 

@@ -38,6 +38,9 @@ impl Gradebook {
             |rows| strings::same_account(&rows[0].identity.account, rows.len()),
         ));
         all.extend(self.undecided());
+        all.extend(self.about(strings::LACKS_NAME, |row| {
+            row.name.is_empty() && row.student_id.is_empty() && row.identity.account.is_empty()
+        }));
         all.extend(self.about(strings::LACKS_NUMBER, |row| {
             self.assignment.needs_number && row.student_id.is_empty()
         }));

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
+import { isKept } from "./kept_page.mjs";
 import { PHONE, sideways } from "./lesson_page.mjs";
 import { ALL_CASES, DIST, page, running, sample, shot } from "./lib.mjs";
 import { painted } from "./rest.mjs";
@@ -414,7 +415,7 @@ test("the figures keep working under the browser's translation", page(async ({ o
   assert.equal(await tab.locator(".letter").evaluateAll((letters) => letters.some((letter) => letter.translate)), false);
 }));
 
-for (const { file: path, words: mostWords } of ARTICLES) test(`${path} is short and light, its links lead somewhere, and dragging saves nothing`, page(async ({ open, t }) => {
+for (const { file: path, words: mostWords } of ARTICLES) test(`${path} is short and light, its links lead somewhere, and dragging saves only itself`, page(async ({ open, t }) => {
   const host = await compressingHost(DIST);
   t.after(host.close);
   const downloaded = () => host.sent.splice(0).reduce((sum, { bytes }) => sum + bytes, 0);
@@ -423,10 +424,12 @@ for (const { file: path, words: mostWords } of ARTICLES) test(`${path} is short 
   await tab.goto(`${host.url}${path}`);
   await tab.locator(".outcome-band").first().click();
   await tab.keyboard.press("ArrowLeft");
-  await tab.clock.fastForward(60_000);
   await host.drained(tab);
-  assert.equal(await tab.evaluate(() => navigator.serviceWorker.getRegistration()), undefined);
-  const bytes = downloaded();
+  // The worker's script and its second request for the page come when the page is at rest.
+  const bytes = [...new Map(host.sent.map((file) => [file.name, file.bytes]))].reduce((sum, [name, size]) => sum + (name === "service-worker.js" ? 0 : size), 0);
+  await tab.clock.fastForward(60_000);
+  await isKept(tab);
+  assert.match((await tab.evaluate(() => caches.keys())).join(), /^lockscope-read [^,]+$/);
   t.diagnostic(`${path} has ${bytes} bytes`);
   assert.ok(bytes <= 200_000, `${bytes} bytes`);
 

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { isKept } from "./kept_page.mjs";
 import { button, dialog, verdict } from "./lesson_page.mjs";
 import { DIST, page, serveDist } from "./lib.mjs";
 import { compressingHost } from "./slow_line.mjs";
@@ -27,11 +28,21 @@ async function gated(t, files, state) {
 test("the first lesson downloads at most 950 kB, and no other system", page(async ({ open, t }) => {
   const host = await compressingHost(DIST);
   t.after(host.close);
-  await host.drained(await open("lessons/lease-expiration.html", { url: host.url, serviceWorkers: "allow" }));
+  await host.drained(await open("lessons/lease-expiration.html", { url: host.url }));
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
   assert.ok(bytes <= BUDGET_BYTES, `${bytes} bytes. Does the story call the workbench's code directly? ${JSON.stringify(host.sent)}`);
   assert.deepEqual(host.sent.map(({ name }) => name).join().match(/split_\w+/g), ["split_story"]);
+}));
+
+test("keeping the first lesson for offline use takes only the worker's script and the page itself", page(async ({ open, t }) => {
+  const host = await compressingHost(DIST);
+  t.after(host.close);
+  const tab = await open("lessons/lease-expiration.html", { url: host.url, serviceWorkers: "allow" });
+  await isKept(tab);
+  const names = host.sent.map(({ name }) => name);
+  assert.deepEqual(names.filter((name, index) => names.indexOf(name) < index), ["lessons/lease-expiration.html"]);
+  assert.deepEqual(names.join().match(/split_\w+/g), ["split_story"]);
 }));
 
 test("an embedded first lesson stays under 1 MB to its end", page(async ({ open, t }) => {
@@ -61,11 +72,12 @@ test("a visit to the start page without a press downloads at most 1.5 MB", page(
   t.after(host.close);
   const tab = await open("", { url: host.url, serviceWorkers: "allow" });
   await tab.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("split_story.wasm")));
+  await isKept(tab);
   await host.drained(tab);
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
   assert.ok(bytes <= 1_500_000, `${bytes} bytes`);
-  assert.equal(await tab.evaluate(() => navigator.serviceWorker.getRegistration()), undefined);
+  assert.match((await tab.evaluate(() => caches.keys())).join(), /^lockscope-read [^,]+$/);
 }));
 
 test("no module keeps the linker's sections", () => {

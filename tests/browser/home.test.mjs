@@ -17,7 +17,7 @@ const link = (tab, name) => tab.getByRole("link", { name });
 const navigate = (tab, name) => tab.getByRole("navigation").getByRole("link", { name }).click();
 const cards = (tab) => tab.locator(".home-view:visible .card-link[data-lesson]");
 const lessonLinks = (tab) => tab.locator(".chapter :is(.card-link, div > .links a)");
-const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.getAttribute("href")));
+const hrefs = (links) => links.evaluateAll((all) => all.map((a) => a.href.replace(new URL("./", location.href).href, "").replace(/^index\.html#/, "#")));
 const hasFocus = (target) => target.evaluate((element) => element === document.activeElement);
 const finish = (tab, id) => tab.evaluate((lesson) => localStorage.setItem(`lockscope.done.${lesson}`, "1"), id);
 

@@ -157,11 +157,13 @@ class Computer {
   /** Some students hand in the file from *My work* instead. */
   async saveWork() {
     if (Object.keys(this.work.drafts).length === 0) return;
-    await this.tabFor("page");
+    const { tab: assignment } = await this.tabFor("page");
     const tab = await this.profile.newPage();
     await tab.goto(`${TODAY.url}lessons/my-work.html`);
     this.submit(await download(tab, button(tab, "Save to a file")));
     await tab.close();
+    await assignment.reload();
+    await button(assignment, /^I am /).click();
   }
 
   /** The teacher grades the files from the first computer. */

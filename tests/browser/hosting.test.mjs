@@ -8,7 +8,7 @@ import { eventually } from "./engines/poll.mjs";
 import { imitate } from "./hosts.mjs";
 import { installed } from "./installed.mjs";
 import { ROOT, page, running, sample, shot } from "./lib.mjs";
-import { main, reaches } from "./story.mjs";
+import { eachSlide, main } from "./story.mjs";
 import { addEdits, showTools } from "./workbench.mjs";
 
 const LESSON = "lessons/slow-deposit.html";
@@ -140,8 +140,9 @@ test("`serve` does not claim that a finished site is saved", page(async ({ open,
 
 test("two sites on one origin keep their work apart, and both read what 0.2.0 has stored", published("plain", async ({ publish, url, tab, sees }) => {
   await publish("Other", "b");
-  await tab.goto(`${url}${LESSON}#part=story.end`);
-  await reaches(tab, "story.end");
+  await tab.goto(url + LESSON);
+  await running(tab);
+  await eachSlide(tab, () => {});
   await addEdits(tab, "at 5s crash client-b");
   await tab.waitForFunction(() => Object.values(localStorage).join().includes("client-b"));
   async function workAt(site, title) {

@@ -193,3 +193,12 @@ test("each screen is accessible, the cheat sheet fits one page at 9 pt, and the 
     for (const format of ["A4", "Letter"]) assert.ok(await pages(format) <= 6, format);
   }
 }));
+
+test("a typed answer outlasts its tab", page(async ({ open }) => {
+  const first = await openRoom(open, "#fencing");
+  await first.getByRole("textbox").fill("A rising number.");
+  await atRest(first);
+  const second = await first.context().newPage();
+  await second.goto(first.url());
+  assert.equal(await second.getByRole("textbox").inputValue(), "A rising number.");
+}));

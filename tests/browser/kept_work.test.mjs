@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { ASSIGNMENT, attack, button, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
+import { ASSIGNMENT, attack, button, download, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
 import { SUB_PATH, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { address as addressOf } from "./rest.mjs";
-import { TODAY, openToday } from "./story.mjs";
+import { TODAY, eachSlide, openToday } from "./story.mjs";
 import { changeSettings, editsOf, showTools } from "./workbench.mjs";
 
 const [RIGHT, WRONG] = ["right", "wrong"].map((wanted) => problemFiles()[0].examples.find(({ kind }) => kind === wanted).programs[0]);
@@ -297,12 +297,14 @@ test("with a full storage the page says so, and the tab still hands in its pass"
   await warning.waitFor();
   await sign(tab, ANNA);
   await button(tab, "They are mine").click();
-  assert.deepEqual((await handIn(tab)).answers, { "take-turns": [RIGHT] });
+  assert.deepEqual(JSON.parse(await download(tab, button(tab, "Download my answers"))).answers, { "take-turns": [RIGHT] });
   for (const address of ["", "interview.html"]) {
     await visit(tab, address);
     await tab.getByText("storage is blocked or full").waitFor();
   }
-  await visit(tab, "lessons/break-it.html#part=story.end");
+  await visit(tab, "lessons/break-it.html");
+  await running(tab);
+  await eachSlide(tab, () => {});
   await tab.locator(".notice", { hasText: "cannot store that you have finished" }).waitFor();
 }));
 

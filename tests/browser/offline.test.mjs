@@ -5,7 +5,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { eventually } from "./engines/poll.mjs";
+import { isKept } from "./kept_page.mjs";
 import { PHONE, button, dialog } from "./lesson_page.mjs";
 import { DIST, SUB_PATH, TYPES, launchWithProfile, running, sample, serveDist, shot } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS } from "./story.mjs";
@@ -174,13 +174,6 @@ describe("a phone that has only read some pages", () => {
   let server, profile, browser;
   const requested = new Set();
 
-  /** Resolves once the worker has the page, and each script, style and module that the page has loaded. */
-  const isKept = (tab) => eventually(async () => assert.deepEqual(await tab.evaluate(async () => {
-    const loaded = performance.getEntriesByType("resource").map(({ name }) => name).filter((url) => /\.(js|json|css|wasm)\b/.test(url));
-    const urls = [location.href.replace(/#.*/, "").replace(/\/$/, "/index.html"), ...loaded];
-    return (await Promise.all(urls.map(async (url) => (await caches.match(url) ? [] : [url])))).flat();
-  }), []));
-
   before(async () => {
     Object.assign(host, { isDown: false, isNext: () => false });
     const noting = (request, response) => requested.add(request.url) && intercept(request, response);
@@ -189,7 +182,6 @@ describe("a phone that has only read some pages", () => {
     for (const address of PAGES) {
       const tab = await browser.newPage();
       await tab.goto(server.url + address);
-      await tab.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
       await isKept(tab);
       await tab.close();
     }

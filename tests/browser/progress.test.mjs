@@ -15,6 +15,9 @@ const CORE = ["lease-expiration", "fencing-tokens"];
 /** Two core lessons, a deeper one and a case. */
 const LESSONS = [...CORE, "choose-a-ttl", "born-expired"];
 const [OPENING, END] = ["story.opening", "story.end"];
+/** A core lesson begins with its first part. */
+const startOf = (lesson) => ({ "lease-expiration": "classic", "fencing-tokens": "granted" })[lesson] ?? OPENING;
+const QUESTIONS = 10;
 const OWN_SOLUTION = "&edits=at+1s+pause+client-a+for+30s";
 
 const card = (tab, lesson) => tab.locator(`a[data-lesson="${lesson}"]:not([href*="present"], .start-button)`).first();
@@ -25,6 +28,7 @@ class Learner {
   places = {};
   done = new Set();
   isSolved = false;
+  answers = 0;
 
   /** `course` stays open in a tab of its own, and has to follow the other tab. */
   constructor(course, seed) {
@@ -37,7 +41,7 @@ class Learner {
     await this.tab.emulateMedia(STILL);
     await this.tab.goto("about:blank");
     await this.tab.goto(new URL(url, TODAY.url).href);
-    await running(this.tab);
+    if (/lessons\/(?!my-work)/.test(url)) await running(this.tab);
     return this.tab;
   }
 
@@ -51,19 +55,55 @@ class Learner {
 
   async read() {
     const lesson = LESSONS[this.random(LESSONS.length)];
-    const tab = await this.visit(await card(this.course, lesson).getAttribute("href"));
-    await reaches(tab, this.placeIn(lesson) ?? OPENING);
+    const tab = await this.visit("#/lessons");
+    this.courseEntry = await tab.evaluate(() => globalThis.navigation.currentEntry.key);
+    await tab.goto(await card(tab, lesson).evaluate((link) => link.href));
+    await reaches(tab, this.placeIn(lesson) ?? startOf(lesson));
     this.enter(lesson);
     for (let left = [1, 2, 3, 99][this.random(4)]; left > 0 && await slide(tab) !== END; left -= 1) {
       const part = await nextSlide(tab);
       if (part === END) this.done.add(lesson);
       else this.places[lesson] = part;
     }
+    return tab;
+  }
+
+  async readAndReload() {
+    const tab = await this.read();
+    const [part] = [await slide(tab), await address(tab)];
+    await tab.reload();
+    await reaches(tab, part);
+  }
+
+  async readAndGoBack() {
+    const tab = await this.read();
+    // A lesson has an entry in the history for each part.
+    await tab.evaluate((key) => { setTimeout(() => globalThis.navigation.traverseTo(key)); }, this.courseEntry);
+    await tab.waitForURL(/#\/lessons$/);
+    await this.check(tab);
+  }
+
+  /** Answers the next question of the plan's quiz. */
+  async quiz() {
+    if (this.answers === QUESTIONS) return;
+    await this.visit("interview.html");
+    await atRest(this.tab);
+    const step = this.tab.locator('.plan [data-step="quiz"]');
+    await step.getByRole("link").click();
+    await reaches(this.tab, this.answers > 0 ? `answer.${this.answers}` : OPENING);
+    await main(this.tab).click();
+    this.answers += 1;
+    await reaches(this.tab, `question.${this.answers}`);
+    await this.tab.locator("button.answer").first().click();
+    await reaches(this.tab, `answer.${this.answers}`);
+    await this.visit("interview.html");
+    await step.getByText(new RegExp(`of ${this.answers} right`)).waitFor();
   }
 
   /** Neither a lesson's opening nor a jump to its summary moves the place. */
   async glance() {
-    const [lesson, part] = [LESSONS[this.random(LESSONS.length)], [OPENING, END][this.random(2)]];
+    const lesson = LESSONS[this.random(LESSONS.length)];
+    const part = [startOf(lesson), END][this.random(2)];
     await reaches(await this.visit(`lessons/${lesson}.html${part === END ? `#part=${END}` : ""}`), part);
     this.enter(lesson);
   }
@@ -106,7 +146,7 @@ class Learner {
   }
 }
 
-const ACTS = ["read", "read", "read", "read", "glance", "glance", "solve", "peek", "peek", "closeTab"];
+const ACTS = ["read", "read", "readAndReload", "readAndGoBack", "quiz", "glance", "glance", "solve", "peek", "peek", "closeTab"];
 
 for (const seed of seeds(1, 10, { first: 1 })) {
   test(`places, ticks and counts follow each visit, and reach another browser (seed ${seed})`, page(async ({ open }) => {
@@ -120,7 +160,7 @@ for (const seed of seeds(1, 10, { first: 1 })) {
     } catch (cause) {
       throw new Error(`Failed in the last step of: ${acts.join(", ")}`, { cause });
     }
-    const [tab, other] = [await learner.visit("lessons/my-work.html"), await openToday(open, "lessons/my-work.html", STILL)];
+    const [tab, other] = [await learner.visit("lessons/my-work.html"), await openToday(open, "lessons/my-work.html", { ...STILL, started: false })];
     const [download] = await Promise.all([tab.waitForEvent("download"), button(tab, "Save to a file").click()]);
     await other.locator("input[type=file]").setInputFiles(await download.path());
     await atRest(other);
@@ -159,7 +199,7 @@ test("the plan leads back into a half-done round of the quiz, and scores that ro
   }
   await tab.goto(`${TODAY.url}interview.html`);
   const step = tab.locator('.plan [data-step="quiz"]');
-  await step.getByText(/^[01] of 1 right$/).waitFor();
+  await step.getByText(/^[01] of 1 right so far$/).waitFor();
   await step.getByRole("link").click();
   await reaches(tab, "answer.1");
   assert.equal(new URL(tab.url()).search, round);

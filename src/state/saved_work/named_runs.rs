@@ -5,7 +5,7 @@ use lockscope_lesson::Lesson;
 use lockscope_narrate as narrate;
 use lockscope_narrate::Tone;
 
-use crate::action::WorkAction;
+use crate::action::{TaskAction, WorkAction};
 use crate::current_run::Snapshot;
 use crate::current_run::shown_run::own_edits;
 use crate::stage::Playhead;
@@ -36,6 +36,10 @@ impl State {
             }
             WorkAction::TakeOver(kept) => self.take_over(&kept),
             WorkAction::Forget => {
+                // A run that reaches the goal would earn the tick again.
+                if self.has_solved() {
+                    self.reduce_task(TaskAction::Restart);
+                }
                 self.forget_answers();
                 self.done(strings::FORGOTTEN.into());
             }

@@ -47,7 +47,7 @@ impl Kind {
     fn of(key: &str) -> Option<Kind> {
         let parts = Vec::from_iter(key.strip_prefix("lockscope.")?.split('.'));
         Some(match parts[..] {
-            ["done" | "place" | "shown" | "read", _, ..]
+            ["done" | "place" | "shown" | "read" | "answer", _, ..]
             | ["last-lesson" | "last-part" | "full-round"]
             | ["draft", "homework", "name" | "id" | "downloaded" | "opened", ..] => Kind::Note,
             ["draft", "homework", "profiles"] => Kind::Words,

@@ -6,13 +6,19 @@ use yew::prelude::*;
 
 use super::open_file::OpenFile;
 use super::translation::translatable;
-use crate::browser::storage;
+use crate::browser::{drafts, storage, students};
 
 #[component]
 pub fn MyWork() -> Html {
     let result = use_state_eq(|| "");
     let setter = result.setter();
-    let onclick = move |_| setter.set(storage::save_file(None));
+    let onclick = move |_| {
+        setter.set(storage::save_file(None));
+        // A student may hand in this file, and leave a shared computer.
+        if drafts::draft("homework.opened").is_some() {
+            students::set_has_left(true);
+        }
+    };
     translatable(html! {
         <div class="page">
             <main class="home my-work">

@@ -117,6 +117,13 @@ fn a_file_of_saved_work_counts_with_its_latest_answers() {
 }
 
 #[test]
+fn a_file_without_a_name_is_something_to_check() {
+    let nameless = HandedIn::new("work.json", Ok(submission("", &[RIGHT])));
+    let warnings = gradebook(&[nameless]).warnings();
+    assert!(warnings.iter().any(|warning| warning.text.contains("no name")), "{warnings:?}");
+}
+
+#[test]
 fn without_a_number_one_browsers_later_file_counts_and_so_does_a_namesakes() {
     let files = [(1, "aa", WRONG), (2, "aa bb", RIGHT), (3, "cc", WRONG)];
     let files = files.map(|(saved_ms, profiles, program)| {

@@ -33,12 +33,16 @@ pub fn last_download(book: &Gradebook) -> Option<Submission> {
     Submission::read(draft(&download_key(book))?.as_bytes()).ok()
 }
 
+/// With the number, a namesake's file does not replace this one in the teacher's folder.
+fn file_name(book: &Gradebook, own: &Submission) -> String {
+    book.assignment.file_name(&format!("{} {}", own.student_id, own.name), "json")
+}
+
 /// Whether the browser has taken the file.
 pub fn download(book: &Gradebook) -> bool {
     let own = Submission { saved_ms: browser::now(), profiles: profiles(""), ..submission(book) };
     let text = own.write();
-    let is_saved =
-        browser::save(&book.assignment.file_name(&own.name, "json"), "application/json", &text);
+    let is_saved = browser::save(&file_name(book, &own), "application/json", &text);
     if is_saved {
         keep_draft(&download_key(book), Some(text));
         students::set_has_left(true);
@@ -53,7 +57,7 @@ pub fn after_download(book: &Gradebook, is_refused: bool, on_change: &Callback<H
         (&file.name, &file.student_id, &file.answers) == (&own.name, &own.student_id, &own.answers)
     };
     let is_current = !is_refused && downloaded.as_ref().is_some_and(is_own);
-    let file = book.assignment.file_name(&own.name, "json");
+    let file = file_name(book, &own);
     let words = match downloaded {
         _ if is_refused => strings::NOT_DOWNLOADED.into(),
         _ if is_current => strings::downloaded(&file, own.answers.len(), book.tasks.len()),

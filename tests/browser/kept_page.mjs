@@ -1,0 +1,11 @@
+// Waits until a page would open again without a network.
+
+import assert from "node:assert/strict";
+import { eventually } from "./engines/poll.mjs";
+
+/** Resolves once the worker has the page, and each script, style and module that the page has loaded. */
+export const isKept = (tab) => eventually(async () => assert.deepEqual(await tab.evaluate(async () => {
+  const loaded = performance.getEntriesByType("resource").map(({ name }) => name).filter((url) => /\.(js|json|css|wasm)\b/.test(url));
+  const urls = [location.href.replace(/#.*/, "").replace(/\/$/, "/index.html"), ...loaded];
+  return (await Promise.all(urls.map(async (url) => (await caches.match(url) ? [] : [url])))).flat();
+}), []));
