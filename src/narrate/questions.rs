@@ -50,11 +50,23 @@ impl Narrator<'_> {
                 self.whose(client),
                 self.how_to_separate()
             ),
+            Question::HalfSeen { writer, reader } => format!(
+                "{} read between two of {} statements, and then wrote. If those are one update, it saw half \
+                 of it, and they need one transaction. A final condition would decide.",
+                name(reader),
+                self.whose(writer)
+            ),
             Question::SomeRounds(client) => format!(
                 "Some rounds of {} loop made all their writes, and others made none. If the rounds are one \
                  update, it is half finished, and a final condition would show it. If not, {}.",
                 self.whose(client),
                 self.how_to_separate()
+            ),
+            Question::Retried(client) => format!(
+                "{} write took effect, but {} got no answer and wrote again. That may be the next update, \
+                 or the same one twice. {JOB_DECIDES}",
+                self.whose(client),
+                name(client)
             ),
             Question::UnseenRow { client, writer, row } => format!(
                 "{} found no row while {} write of {} was uncommitted, and never read it later. A final \

@@ -100,6 +100,10 @@ impl<'r> Narrator<'r> {
                 let whose = self.client(event).map_or("a".into(), |client| self.whose(client));
                 format!("{whose} retry applied the same statement {how_often}, this time to {what}")
             }
+            (Work::UNNAMED, Subject::None) => {
+                let whose = self.client(event).map_or("a".into(), |client| self.whose(client));
+                format!("{whose} retry applied the same update {how_often}")
+            }
             (Work::UNNAMED, _) if is_append => format!("{what} was queued {how_often}"),
             (Work::UNNAMED, _) => format!("{what} was handled {how_often}"),
             _ => format!("{what} ran {how_often}"),

@@ -15,6 +15,7 @@ mod open_questions;
 mod progress;
 mod queue;
 mod resource;
+mod retries;
 mod rows;
 mod unseen_rows;
 mod waits;

@@ -21,12 +21,14 @@ pub(crate) mod row_history;
 mod row_reads;
 mod sections;
 mod spans;
+mod split_updates;
 mod stalls;
 mod table_state;
 mod tasks;
 mod terms;
 mod testimony;
 mod transactions;
+mod unconfirmed;
 mod undecided;
 mod verdict;
 mod work;
@@ -46,8 +48,8 @@ pub use report::{SealedReport, WaitFor};
 pub use row_history::{CommittedChange, committed_changes};
 pub use spans::{Span, total, union, without};
 pub use terms::{
-    Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,
-    SessionState, TruthEnd, Unmet, Weight, Write,
+    Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Retry, Seat, SectionEnd,
+    ServerRole, SessionState, TruthEnd, Unmet, Weight, Write,
 };
 pub use testimony::Testimony;
 pub(crate) use undecided::CalmRun;

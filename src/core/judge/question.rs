@@ -20,8 +20,12 @@ pub enum Question {
     Unpolled(ProcId),
     /// Another client came between two of this client's updates, or between two parts of one.
     Interleaved { client: ProcId, other: ProcId },
+    /// A client has read between two statements that each committed alone, and has then written.
+    HalfSeen { writer: ProcId, reader: ProcId },
     /// Some rounds of this client's loop made all their writes, and others made none.
     SomeRounds(ProcId),
+    /// This client's write took effect without an answer, and so did its next one.
+    Retried(ProcId),
     /// A client found no row just before another committed one, and never looked at it afterwards.
     UnseenRow { client: ProcId, writer: ProcId, row: RowId },
 }
@@ -31,7 +35,11 @@ impl Question {
     pub fn is_about_data(&self) -> bool {
         matches!(
             self,
-            Question::Interleaved { .. } | Question::SomeRounds(_) | Question::UnseenRow { .. }
+            Question::Interleaved { .. }
+                | Question::HalfSeen { .. }
+                | Question::SomeRounds(_)
+                | Question::Retried(_)
+                | Question::UnseenRow { .. }
         )
     }
 }

@@ -20,6 +20,7 @@ pub(crate) struct Attempt {
     pub later: Targets,
     /// The program branches on whether this write was made.
     pub is_checked: bool,
+    pub retry: super::terms::Retry,
 }
 
 /// What a statement reads. A set of columns has one bit for each, and bit 0 is the key.

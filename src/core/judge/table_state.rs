@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::ids::{CellId, RowId, Section};
 use super::report::{RowChange, RowWrite};
 use super::row_reads::RowReads;
+use super::split_updates::SplitUpdates;
 use super::transactions::Transactions;
 use super::work::Work;
 use crate::sim::{ConnId, EventId, Micros, MsgId, ProcId, Set};
@@ -57,6 +58,7 @@ pub(super) struct TableState {
     pub are_queued: bool,
     pub reads: RowReads,
     pub transactions: Transactions,
+    pub split: SplitUpdates,
     /// Some corruption concerns rows.
     pub has_cycle: bool,
     pub restarted: Set<ProcId>,

@@ -1,6 +1,7 @@
 //! What each task works on, and whether its attempt has gone wrong.
 
 use super::ids::Section;
+use super::unconfirmed::Unconfirmed;
 use super::work::{Ledger, Subject, Work};
 use crate::sim::{EventId, ProcId, Table};
 
@@ -35,6 +36,7 @@ pub(super) struct TaskState {
     pub has_failed: bool,
     /// The event at which a write failed, unless a later one has succeeded.
     pub unmade: Option<EventId>,
+    pub unconfirmed: Unconfirmed,
 }
 
 impl TaskState {

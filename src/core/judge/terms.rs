@@ -223,14 +223,26 @@ pub struct Write {
     pub value: i64,
     /// Another write of this section is still to come in the program.
     pub more: bool,
-    /// If the write gets no answer, the program reads the cell again to retry it.
-    pub retry_reads: bool,
+    /// Whether the program reads the cell and writes it again, if it gets no answer.
+    pub retry: Retry,
     /// The tables and queues that the section still has to write.
     pub then: Targets,
     /// The cells that its value and its condition were computed from.
     pub from: Cells,
     /// The cells that the resource reads to evaluate the write's condition.
     pub tests: Cells,
+}
+
+/// Whether a program comes back to a write that got no answer, or whose commit got none.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
+pub enum Retry {
+    /// Only as it would after a success.
+    #[default]
+    Never,
+    /// It does, but a success would also lead there in the end.
+    OrNextRound,
+    /// It does, and a success would not.
+    Surely,
 }
 
 /// Why a resource refused.

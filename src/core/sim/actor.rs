@@ -19,6 +19,8 @@ use super::time::{ClockKind, Clocks, Local, Micros};
 pub enum Flow {
     /// The program goes on in the same instant.
     Done(Outcome),
+    /// It does so with the outcome of the call before.
+    Declared,
     /// The task waits until [`Cx::finish`].
     Wait(Waiting),
 }

@@ -177,6 +177,7 @@ impl<D: Domain> World<D> {
         let now = &mut self.kernel.procs[usize::from(p.0)].tasks[task];
         match flow {
             Flow::Done(outcome) => now.outcome = outcome,
+            Flow::Declared => {}
             // The call itself has stopped the program.
             Flow::Wait(_) if now.state == TaskState::Ended => {}
             Flow::Wait(waiting) => now.state = TaskState::Waiting(waiting),

@@ -230,6 +230,10 @@ pub(crate) enum Origin {
     Clock,
     /// From the key of the same name.
     Key,
+    /// From Redis's `TTL`.
+    Seconds,
+    /// From `random()` or `uuid()`.
+    Unique,
     Other,
 }
 

@@ -61,6 +61,7 @@ pub struct WorkRole {
     pub(crate) later: Targets,
     /// The program branches on whether this write was made.
     pub(crate) is_checked: bool,
+    pub(crate) retry: crate::judge::Retry,
     /// A copy or a write keeps what it returns, even after the task has read again.
     pub(crate) is_kept: bool,
     /// The conditions on what it returns, if the program has no other use for that.

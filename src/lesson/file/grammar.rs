@@ -139,21 +139,21 @@ pub const WORDS: &[Form] = &[
     call(
         "job NAME [EXPRESSION|every DURATION]",
         "job invoice-7",
-        &["ok"],
+        &[],
         "Names the work of the critical section. The expression or the period tells its instances \
          apart. By default, the message or row that the task has taken does.",
     ),
     call(
         "locked [LOCK] [shared] [in TABLE]",
         "locked",
-        &["ok"],
+        &[],
         "Declares that the client acts as the holder of a hand-made lock from here on. With `in`, \
          that table is the lock and no data. Nothing is sent.",
     ),
     call(
         "unlocked [LOCK]",
         "unlocked",
-        &["ok"],
+        &[],
         "Declares that the client stops acting as the holder. Nothing is sent, so put it before \
          the command that frees the lock.",
     ),

@@ -96,3 +96,64 @@ fn a_retry_that_reads_again_replaces_its_own_first_try_without_a_loss() {
     let case = Case::new(&[("balance", 100)]).client("client-a", "0s", program);
     case.edits("delay client-a>resource#2 by 2500ms").expect("balance == 110; lost_updates == 0");
 }
+
+/// Ways to make one deposit, and to try again after a failure.
+const RETRIES: [(&str, &str); 4] = [
+    (
+        "lease",
+        "acquire; loop; read balance; if not ok continue; write balance = balance + $; until ok; release",
+    ),
+    (
+        "lease",
+        "loop; acquire; read balance; if not ok continue; write balance = balance + $; if ok break; release; end",
+    ),
+    (
+        "postgres",
+        "loop; BEGIN; lock-row balance; read balance; write balance = balance + $; COMMIT; until ok",
+    ),
+    (
+        "postgres",
+        "loop; BEGIN; lock-row balance; read balance; write balance = balance + $; COMMIT; if ok break; sleep 1s; end",
+    ),
+];
+
+#[test]
+fn a_deposit_that_a_retry_makes_twice_is_harm() {
+    let mut doubled = 0;
+    for seed in seeds(usual_or_full(400, 20_000)) {
+        let mut draws = Draws::new(seed);
+        let (system, program) = draws.pick(&RETRIES);
+        let server = if system == "lease" { "resource" } else { system };
+        let mut case = Case::new(&[("balance", FIRST_BALANCE)]).system(system).until("200s");
+        for (id, amount) in &CLIENTS[..=draws.up_to(2) as usize] {
+            let start = format!("{}ms", draws.up_to(3_000));
+            case = case.client(id, &start, &program.replace('$', &amount.to_string()));
+            for _ in 0..draws.up_to(2) {
+                let (from, to) = draws.pick(&[(*id, server), (server, id), (server, id)]);
+                case.edits.push(format!("drop {from}>{to}#{}", 1 + draws.up_to(5)));
+            }
+        }
+        let run = case.run();
+        // Each client has a digit of its own.
+        let deposits = (cells_at_end(&run)[0] - FIRST_BALANCE).to_string();
+        let (is_doubled, verdict) =
+            (deposits.bytes().any(|digit| digit > b'1'), &run.judgement.verdict);
+        let log = || lockscope_narrate::log(&run);
+        assert!(!is_doubled || verdict.harmed(), "{program}\n{}", log());
+        assert!(
+            is_doubled || verdict.duplicate_work <= Some(0) || verdict.lost_updates > 0,
+            "{program}\n{}",
+            log()
+        );
+        doubled += u32::from(is_doubled);
+    }
+    assert!(replaying() || doubled > 30, "{doubled}");
+}
+
+#[test]
+fn a_retry_that_may_be_the_next_deposit_is_left_open() {
+    let program = "repeat 2; loop; read balance; write balance = balance + 10; until ok; end";
+    let case = Case::new(&[("balance", 100)]).client("client-a", "0s", program);
+    case.expect("verdict Safe");
+    case.edits("drop resource>client-a#2").expect("balance == 130; verdict Cannot tell");
+}

@@ -141,3 +141,34 @@ fn a_result_that_no_serial_order_explains_is_harm() {
     }
     assert!(replaying() || unexplained > 60 && harmless > 200, "{unexplained}, {harmless}");
 }
+
+fn accounts() -> Case {
+    database().table("t", "v").row("t", &[("v", 100)]).row("t", &[("v", 100)])
+}
+
+#[test]
+fn a_transaction_that_commits_again_after_a_lost_reply_is_duplicate_work() {
+    for (change, verdict) in [("v + 10", "Duplicate work"), ("110", "Safe")] {
+        let program =
+            format!("loop; BEGIN; UPDATE t SET v = {change} WHERE id = 1; COMMIT; until ok");
+        let case = || accounts().client("client-a", "0s", &program);
+        case().edits("drop postgres>client-a#3").expect(&format!("verdict {verdict}"));
+        case().edits("drop client-a>postgres#3").expect("duplicate_work == 0");
+    }
+}
+
+#[test]
+fn a_sum_over_half_of_a_transfer_without_a_transaction_is_left_open() {
+    let transfer =
+        "UPDATE t SET v = v - 10 WHERE id = 1; work 2s; UPDATE t SET v = v + 10 WHERE id = 2";
+    let sum = "SELECT v AS a FROM t WHERE id = 1; SELECT v AS b FROM t WHERE id = 2; write balance = a + b";
+    for audit in [sum.into(), format!("BEGIN; {sum}; COMMIT")] {
+        let case = |transfer: &str, start| {
+            accounts().client("client-a", "0s", transfer).client("client-b", start, &audit)
+        };
+        case(transfer, "1s").expect("balance == 190; verdict Cannot tell");
+        case(transfer, "1s").at_end("balance == 200").expect("verdict Wrong data");
+        case(transfer, "3s").expect("verdict Safe");
+        case(&format!("BEGIN; {transfer}; COMMIT"), "1s").expect("verdict Safe");
+    }
+}

@@ -190,7 +190,7 @@ fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
         number: 0,
         value: 90,
         more: false,
-        retry_reads: false,
+        retry: Default::default(),
         from: Default::default(),
         tests: Default::default(),
     };

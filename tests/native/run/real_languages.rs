@@ -409,6 +409,16 @@ fn a_line_that_would_mean_something_else_on_the_real_server_is_refused_with_the_
             "EVAL \"return redis.call('set', KEYS[1], 1, 'pxat', ARGV[1])\" 1 lock 30",
             "write `PX`",
         ),
+        (
+            "redis",
+            "let ttl = 10s\nEVAL \"return redis.call('expire', KEYS[1], ARGV[1])\" 1 lock ttl",
+            "write `PX`",
+        ),
+        ("redis", "TTL lock as left\nif left < 2s stop", "`PTTL`"),
+        ("postgres", "UPDATE jobs SET state = state # 3 WHERE id = 1", "comment with `--`"),
+        ("postgres", "UPDATE jobs SET state = state # ends WHERE id = 1", "comment with `--`"),
+        ("lease", "let r = random()\nif r < 5 stop", "`random(1, 10)`"),
+        ("lease", "let r = random()\nsleep r ms", "`random(1, 10)`"),
         ("lease", "loop:\nsleep 1s", "leave out the colon"),
         ("lease", "let n = 1 + not 0", "(not …)"),
     ] {
@@ -431,5 +441,15 @@ fn a_time_that_was_never_set_is_long_ago() {
             "INSERT INTO jobs (id) VALUES (1)\nINSERT INTO jobs (id, ends) VALUES (2, now())";
         typed("postgres", &format!("{rows}\nDELETE FROM jobs WHERE {is_old}\nwrite x = rowcount"))
             .expect("x == 1");
+    }
+}
+
+#[test]
+fn a_declaration_keeps_the_outcome_of_the_call_before_it() {
+    for declaration in ["locked", "unlocked", "job mail"] {
+        let program = format!(
+            "SET lock 1 NX PX 900; SET lock 1 NX PX 900; {declaration}; if ok stop; write x = 1"
+        );
+        Case::new(&[("x", 0)]).system("redis").client("client-a", "0s", &program).expect("x == 1");
     }
 }

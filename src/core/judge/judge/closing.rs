@@ -32,7 +32,7 @@ impl Judge {
             *value = used.then(|| value.unwrap_or(0));
         };
         null(self.setup.tokens, &mut v.token_regress);
-        null(self.setup.jobs, &mut v.duplicate_work);
+        null(self.setup.jobs || v.duplicate_work > Some(0), &mut v.duplicate_work);
         null(self.setup.jobs, &mut v.missed_work);
         null(self.setup.final_condition.is_some(), &mut v.final_broken);
         null(self.setup.renews, &mut v.renewal_failures);

@@ -5,6 +5,7 @@ use super::Judge;
 use crate::judge::ids::{CellId, Section, Targets};
 use crate::judge::report::Attempt;
 use crate::judge::terms::SectionEnd;
+use crate::judge::unconfirmed::Place;
 use crate::judge::verdict::Finding;
 use crate::judge::work::{Subject, Work};
 use crate::sim::{EventId, Micros, MsgId};
@@ -55,6 +56,8 @@ impl Judge {
         self.sent(attempt.section, attempt.number, [attempt.target, attempt.then]);
         self.sections.state(attempt.section).uses.0 = true;
         self.resume_job(attempt.section);
+        let task = self.tasks.of(attempt.section);
+        task.unconfirmed.send(attempt.section, Place::Table(attempt.target));
         self.statements.extend(msg.map(|msg| (msg, attempt.section)));
     }
 

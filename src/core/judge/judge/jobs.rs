@@ -16,6 +16,7 @@ impl Judge {
     /// A call of this section has failed, or has got no answer.
     pub(super) fn note_failed_attempt(&mut self, section: Section) {
         let (task, state) = (self.tasks.of(section), self.sections.get(section));
+        task.unconfirmed.fail();
         if task.named.is_some() && state.is_some_and(|state| state.performs == task.named) {
             task.failed_attempt = Some(section);
         }

@@ -2,7 +2,7 @@
 
 use super::Judge;
 use crate::judge::read_sets::{Basis, Seen};
-use crate::judge::terms::{Operation, SectionEnd, Write};
+use crate::judge::terms::{Operation, Retry, SectionEnd, Write};
 use crate::sim::EventId;
 
 impl Judge {
@@ -24,7 +24,7 @@ impl Judge {
         let is_known = |&(event, section, number): &(EventId, _, u32)| {
             self.bases.get(&event) == Some(&basis.read)
                 || section == op.section
-                    && (is_atomic || write.retry_reads && number == write.number)
+                    && (is_atomic || write.retry != Retry::Never && number == write.number)
         };
         let last = self.history.writes_after(op.cell, 0).next();
         let has_changed = match basis.seen {

@@ -4,6 +4,7 @@ use super::Judge;
 use super::progress::PATIENCE;
 use crate::judge::ids::Section;
 use crate::judge::question::Question;
+use crate::judge::sections::SectionState;
 use crate::judge::stalls::ROUNDS;
 use crate::judge::terms::{Ask, SectionEnd};
 use crate::judge::verdict::{Finding, Stall};
@@ -162,6 +163,12 @@ impl Judge {
             self.out.findings.retain(|finding| !is_corruption(finding));
             self.out.verdict.corruption = 0;
             self.out.questions.push(question);
+        }
+        let has_effect = |one| self.sections.get(one).is_some_and(SectionState::has_applied);
+        if let Some([writer, reader]) = self.tables.split.half_seen(has_effect) {
+            self.out
+                .questions
+                .push(Question::HalfSeen { writer: writer.client, reader: reader.client });
         }
     }
 

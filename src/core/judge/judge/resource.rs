@@ -11,7 +11,9 @@ use crate::judge::read_sets::{Basis, Seen};
 use crate::judge::table_state::Applied;
 use crate::judge::terms::{Operation, Rejection, Unmet, Write};
 use crate::judge::testimony::Testimony;
+use crate::judge::unconfirmed::Place;
 use crate::judge::verdict::Finding;
+use crate::judge::work::Subject;
 use crate::sim::{EventId, Micros, MsgId, Outcome};
 
 impl Judge {
@@ -102,6 +104,8 @@ impl Judge {
         if let Some(cycle) = ruling.cycle.or(relied) {
             self.corruption(id, intrudes, cycle);
         }
+        let (place, adds) = ((Place::Cell(op.cell), Subject::None), self.is_update(op, write));
+        self.check_retry(id, op.section, place, write.retry, adds && outdated.is_none());
         if let Some(cell) = self.data.cells.get_mut(usize::from(op.cell.0)) {
             let old = std::mem::replace(cell, write.value);
             if self.setup.hears.is_some() {
@@ -223,6 +227,7 @@ impl Judge {
         }
         self.sections.state(op.section).cells.join(Cells::one(op.cell));
         self.resume_job(op.section);
+        self.tasks.of(op.section).unconfirmed.send(op.section, Place::Cell(op.cell));
     }
 
     /// Tracks a forwarded write under its new message id.

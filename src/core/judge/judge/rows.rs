@@ -9,6 +9,7 @@ use crate::judge::report::{Report, RowChange, RowQuery, RowWrite};
 use crate::judge::table_state::{Applied, Reservation};
 use crate::judge::tasks::AtHand;
 use crate::judge::transactions::Transaction;
+use crate::judge::unconfirmed::Place;
 use crate::judge::verdict::Finding;
 use crate::judge::work::{Subject, Work};
 use crate::sim::{ConnId, EventId, ProcId};
@@ -108,7 +109,12 @@ impl Judge {
         let task = self.tasks.of(query.section);
         (task.has_failed, task.has_just_named) = (false, false);
         if let Some(row) = row {
-            self.note_found_row(query.section, RowId { table: query.table, id: row[0] });
+            let row = RowId { table: query.table, id: row[0] };
+            self.note_found_row(query.section, row);
+            if query.guards.0.is_none() && self.setup.final_condition.is_none() {
+                let as_of = query.snapshot.unwrap_or(id);
+                self.tables.split.read(query.section, (row, query.returned & !1, as_of));
+            }
         } else {
             self.note_early_lookup(query);
             self.note_late_rows(query);
@@ -262,6 +268,13 @@ impl Judge {
         let is_copy = is_copy && self.tables.last_statement != Some(write.msg) && changed != 0;
         self.tables.last_statement = Some(write.msg);
         let is_preparation = is_reservation && write.attempt.then != Targets::NONE;
+        let adds = changed != 0 && (write.inserts || write.additive | computed != 0);
+        let place = (Place::Table(write.attempt.target), Subject::Row(id));
+        let is_data = !is_copy && !is_reservation;
+        self.check_retry(heard.id, section, place, write.attempt.retry, adds && is_data);
+        if is_data && self.setup.final_condition.is_none() {
+            self.tables.split.change(section, (id, changed, heard.id));
+        }
         if is_copy && self.sections.state(section).performs.is_none() {
             self.duplicate(heard.id, section, Work::unnamed(Subject::Row(id)));
         } else if is_copy || !is_preparation && (changed != 0 || !write.inserts) {

@@ -7,6 +7,8 @@ use crate::sim::scanner::{Lexeme, Scanner};
 use crate::sim::time::Micros;
 
 const SIGNS: [&str; 5] = ["+", "-", "*", "/", "%"];
+pub(super) const NO_RANGE: &str =
+    "a number with a range, such as `random(1, 10)`; `random()` gives only a unique id";
 const MILLISECOND: Micros = Micros::from_millis(1);
 
 /// Whether the rest of a line, after its first word, is `= …`, `+= …` or `++`, or one of their kin.
@@ -73,7 +75,7 @@ impl<Op> Parser<'_, Op> {
         };
         let (origin, place) = (self.names.origin(&value), self.names.local(name));
         let origin = match origin {
-            Origin::Key => Origin::Other,
+            Origin::Key | Origin::Seconds | Origin::Unique => Origin::Other,
             Origin::Fixed if is_timed && matches!(value, Expr::Const(_)) => Origin::Duration,
             other => other,
         };
@@ -135,7 +137,11 @@ impl<Op> Parser<'_, Op> {
     /// A length that only the run can tell goes to a hidden local, and the result is then zero.
     fn length(&mut self, s: &mut Scanner<'_>, verb: &str) -> Parsed<Micros> {
         let text = s.rest().trim_end();
-        let (count, is_timed) = self.computed(s)?;
+        let (start, (count, is_timed)) = (s.clone(), self.computed(s)?);
+        let is_bounded = matches!(count, Expr::Call(..));
+        if self.names.origin(&count) == Origin::Unique && !is_bounded {
+            return Err(start.expected(NO_RANGE));
+        }
         let unit = match unit(s.peek_text()) {
             Some(unit) if is_timed && unit != MILLISECOND => {
                 return Err(s.expected("`ms` or no unit, because this length counts milliseconds"));

@@ -1,8 +1,9 @@
 //! Parses conditions, and translates each outcome in them into a jump of its own.
 
+use super::computations::NO_RANGE;
 use super::state::{Parsed, Parser, Target};
 use crate::sim::expr::{Binary, Expr};
-use crate::sim::program::{Instr, Outcome};
+use crate::sim::program::{Instr, Origin, Outcome};
 use crate::sim::scanner::{LineError, Scanner};
 use crate::sim::suggestions::list;
 
@@ -19,13 +20,43 @@ impl<Op> Parser<'_, Op> {
             names.iter_mut().filter(|name| *name == leading).for_each(String::clear);
         }
         names.extend(Outcome::ALL.map(|outcome| outcome.word().to_string()));
-        let (expr, _) =
+        let start = s.clone();
+        let (expr, has_duration) =
             Expr::parse_timed(s, &names).map_err(|error| self.unknown_name(s, error))?;
+        if let Some(wanted) = self.unlike_operands(&expr, has_duration) {
+            return Err(start.expected(wanted));
+        }
         if !self.is_logical(&expr) {
             let message = "an outcome is no number; test it alone, or with `not`, `and` and `or`";
             return Err(s.wrong(first, message.into()));
         }
         Ok(expr)
+    }
+
+    /// What is wanted instead, if a comparison orders values of different kinds.
+    fn unlike_operands(&self, expr: &Expr, has_duration: bool) -> Option<&'static str> {
+        let unlike = |(local, other): (&Expr, &Expr)| {
+            let is_number = matches!(other, Expr::Const(2..));
+            let is_timed =
+                has_duration && is_number || self.names.origin(other) == Origin::Duration;
+            match self.names.origin(local) {
+                _ if !matches!(local, Expr::Var(_)) => None,
+                Origin::Unique if is_number => Some(NO_RANGE),
+                Origin::Seconds if is_timed => {
+                    Some("seconds without a unit, as `TTL` gives them; `PTTL` gives milliseconds")
+                }
+                _ => None,
+            }
+        };
+        match expr {
+            Expr::Not(inner) => self.unlike_operands(inner, has_duration),
+            Expr::Binary(Binary::And | Binary::Or, a, b) => {
+                [a, b].into_iter().find_map(|part| self.unlike_operands(part, has_duration))
+            }
+            Expr::Binary(Binary::Add | Binary::Sub | Binary::Mul, ..) => None,
+            Expr::Binary(_, a, b) => [(&**a, &**b), (b, a)].into_iter().find_map(unlike),
+            _ => None,
+        }
     }
 
     /// Lists the locals and the outcomes apart.

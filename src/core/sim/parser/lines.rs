@@ -4,7 +4,7 @@ use super::blocks::MOST_NESTED;
 use super::computations::is_assignment;
 use super::labels::exception_clause;
 use super::state::{Given, Mistake, Parsed, Parser, Scope, Spawned, Word};
-use super::statements::{LONGEST_LINE, Language, Statement, is_too_long};
+use super::statements::{LONGEST_LINE, Language, Statement, exclusive_or, is_too_long};
 use crate::sim::expr::{CLOCK, DICE, Expr, is_random};
 use crate::sim::program::{Instr, Line, LocalNames, Origin, local_name};
 use crate::sim::scanner::{LineError, Scanner};
@@ -121,6 +121,9 @@ impl<Op> Parser<'_, Op> {
                 self.joined = is_joined.then(|| statement.code.replace('\n', " "));
             }
             self.statement(statement);
+            for line in statement.lines.clone().filter(|_| statement.language == Language::Sql) {
+                exclusive_or(&lines[line]).into_iter().for_each(|error| self.report(line, error));
+            }
             if self.blocks.len() > MOST_NESTED {
                 return self.refuse(line, "blocks nest", MOST_NESTED, "deep");
             }

@@ -110,6 +110,20 @@ fn before_comment(line: &str) -> &str {
     line.split_once(" # ").map_or(line, |(code, _)| code)
 }
 
+/// The error for a `#` in an SQL statement that PostgreSQL would read as its exclusive or.
+pub(super) fn exclusive_or(line: &str) -> Option<LineError> {
+    let (code, rest) = line.split_once(" # ").filter(|(code, _)| !code.contains(['#', ';']))?;
+    let mut s = Scanner::new(rest);
+    let is_value = s.accept(":") || s.peek_text().bytes().all(|byte| byte.is_ascii_digit());
+    let next = s.peek_second();
+    let is_joint = is_one_of(next, &JOINTS);
+    let goes_on = is_joint && next.bytes().all(|byte| byte.is_ascii_uppercase());
+    let is_operator = goes_on || is_value && (is_joint || ["", ";"].contains(&next));
+    let message = "`#` is an operator in SQL, which is not supported; begin a comment with `--`";
+    (is_operator && s.peek().is_some() && !code.trim().is_empty() && !code.contains("--"))
+        .then(|| LineError { at: code.chars().count() + 1, message: message.into() })
+}
+
 fn is_one_of(word: &str, words: &[&str]) -> bool {
     words.iter().any(|known| known.eq_ignore_ascii_case(word))
 }

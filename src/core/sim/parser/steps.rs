@@ -2,7 +2,7 @@
 
 use super::state::{GivenStep, Parsed, Parser};
 use crate::sim::expr::Expr;
-use crate::sim::program::Instr;
+use crate::sim::program::{Instr, Origin};
 use crate::sim::scanner::{LineError, Scanner};
 use crate::sim::suggestions::instead;
 
@@ -57,6 +57,9 @@ impl<'p, Op> Parser<'p, Op> {
         let result = if is_unique { None } else { self.expand(step, argument) };
         if let Some(local) = local {
             let place = self.names.local(local);
+            if is_unique {
+                self.names.set_origin(place, Origin::Unique);
+            }
             self.emit(result.map_or(Instr::Random(place), |result| Instr::Let(place, result)));
         }
         Ok(())

@@ -161,8 +161,8 @@ impl<'a, 'w> ClientCx<'a, 'w> {
     pub(crate) fn attempt(&mut self, task: usize, role: &WorkRole, content: i64) -> Attempt {
         let section = self.section_of_statement(task, role, OperationKind::Write);
         let number = self.state.work.number(section, (task, self.sim.pc(task)), None, content);
-        let WorkRole { writes: target, then, later, is_checked, .. } = *role;
-        Attempt { section, number, target, then, later, is_checked }
+        let WorkRole { writes: target, then, later, is_checked, retry, .. } = *role;
+        Attempt { section, number, target, then, later, is_checked, retry }
     }
 
     /// A statement on a lock's table is no work. It gets the number 0, which no section has.

@@ -57,8 +57,7 @@ pub enum Op {
         within: Option<Micros>,
         /// Another write to a cell follows before the section ends.
         more: bool,
-        /// If the write gets no answer, the program reads the cell again to retry it.
-        retry_reads: bool,
+        retry: crate::judge::Retry,
         /// The tables and queues that the section writes afterwards.
         then: Targets,
         /// The cells that the client read to compute this write.
@@ -121,6 +120,14 @@ impl LockStep {
 }
 
 impl Op {
+    /// Whether it only tells the judge something, and so has no outcome of its own.
+    pub(super) fn is_declaration(&self) -> bool {
+        match self {
+            Op::Own(_, own) => own.get::<Declaration>().is_some(),
+            other => matches!(other, Op::Job { .. }),
+        }
+    }
+
     /// The operation's keyword.
     pub fn verb(&self) -> &'static str {
         match self {
@@ -238,8 +245,8 @@ fn parse_write(
     };
     let (condition, from) = (condition.map(Rc::new), Cells::default());
     let (more, then, within) = (false, Targets::NONE, within(s)?);
-    let retry_reads = false;
-    Ok(Op::Write { cell, lock, value, fence, condition, within, more, retry_reads, then, from })
+    let retry = crate::judge::Retry::Never;
+    Ok(Op::Write { cell, lock, value, fence, condition, within, more, retry, then, from })
 }
 
 fn parse_job(

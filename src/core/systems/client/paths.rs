@@ -1,7 +1,7 @@
 //! Follows a program's control flow, to tell the judge what a task means to do next.
 
 use super::operations::{Declaration, Op};
-use crate::judge::{Access, Ask, CellId, LockId, Targets};
+use crate::judge::{Access, Ask, CellId, LockId, Retry, Targets};
 use crate::sim::{Instr, Line, Outcome, Set, Task};
 use crate::systems::OwnOp;
 
@@ -217,18 +217,37 @@ pub(crate) fn cells_read_twice(lines: &[Line<Op>]) -> Vec<CellId> {
     reads.iter().filter(outlasts).map(|read| read.1).collect()
 }
 
-/// Whether a write to a cell that gets no answer leads back to a read of that cell, on a way that
-/// does not first join that of a success.
-fn retry_reads(lines: &[Line<Op>], pc: usize) -> bool {
-    let Instr::Call(Op::Write { cell, .. }) = lines[pc].instr else { return false };
-    let is_call = |at: usize| lines.get(at).is_none_or(|line| matches!(line.instr, Instr::Call(_)));
-    let is_read = |at: usize| matches!(lines.get(at).map(|line| &line.instr), Some(Instr::Call(Op::Read { cell: own, .. })) if *own == cell);
-    walk(lines, pc + 1, Ways::All, &is_call).into_iter().any(|at| {
-        let Instr::OnOutcome(tested, negated, to) = lines[at].instr else { return false };
+/// Whether a write without an answer leads back to itself, on a way that does not first join that of
+/// a success. A write to a cell must read that cell again on the way.
+fn retry(lines: &[Line<Op>], pc: usize) -> Retry {
+    let instr = |at: usize| lines.get(at).map(|line| &line.instr);
+    let is_call =
+        |at| instr(at).is_none_or(|own| matches!(own, Instr::Call(op) if !op.is_declaration()));
+    let is_goal = |at| match (instr(pc), instr(at)) {
+        (Some(Instr::Call(Op::Write { cell, .. })), other) => {
+            matches!(other, Some(Instr::Call(Op::Read { cell: own, .. })) if own == cell)
+        }
+        _ => at == pc,
+    };
+    let comes_back = |at: usize| {
+        let Some(&Instr::OnOutcome(tested, negated, to)) = instr(at) else { return false };
         let after = |outcome| if (tested == outcome) != negated { to } else { at + 1 };
-        let is_over = |next| next == pc || next == after(Outcome::Ok);
-        walk(lines, after(Outcome::Timeout), Ways::All, &is_over).into_iter().any(is_read)
-    })
+        let is_over = |next| next == pc && !is_goal(pc) || next == after(Outcome::Ok);
+        walk(lines, after(Outcome::Timeout), Ways::All, &is_over).into_iter().any(is_goal)
+    };
+    let is_tested =
+        |call: usize| walk(lines, call + 1, Ways::All, &is_call).into_iter().any(comes_back);
+    match is_tested(pc) || commit_of(lines, pc).is_some_and(is_tested) {
+        false => Retry::Never,
+        true if is_repeated_work(lines, pc) => Retry::OrNextRound,
+        true => Retry::Surely,
+    }
+}
+
+/// The `COMMIT` that ends the transaction of this line.
+fn commit_of(lines: &[Line<Op>], pc: usize) -> Option<usize> {
+    let is = |at: &usize, verb| matches!(&lines[*at].instr, Instr::Call(op) if op.verb() == verb);
+    (pc..lines.len()).take_while(|at| !is(at, "begin")).find(|at| is(at, "commit"))
 }
 
 pub(crate) fn target(instr: &Instr<Op>) -> Targets {
@@ -268,14 +287,15 @@ pub fn link_writes(lines: &mut [Line<Op>]) {
         }
         let (cell, beyond_cells) =
             (another_write(lines, &ends, start, is_job), next.without(Targets::CELLS));
-        let (is_checked, reads_again) = (is_checked(lines, pc), retry_reads(lines, pc));
+        let (is_checked, again) = (is_checked(lines, pc), retry(lines, pc));
         match &mut lines[pc].instr {
-            Instr::Call(Op::Write { more, then, retry_reads, .. }) => {
-                (*more, *then, *retry_reads) = (cell, beyond_cells, reads_again);
+            Instr::Call(Op::Write { more, then, retry, .. }) => {
+                (*more, *then, *retry) = (cell, beyond_cells, again);
             }
             Instr::Call(Op::Job { writes, .. }) => *writes = cell || beyond_cells != Targets::NONE,
             Instr::Call(Op::Own(_, OwnOp { role, .. })) => {
-                (role.then, role.later, role.is_checked) = (next, later, is_checked);
+                (role.then, role.later, role.is_checked, role.retry) =
+                    (next, later, is_checked, again);
             }
             _ => {}
         }
@@ -299,6 +319,7 @@ fn is_checked(lines: &[Line<Op>], pc: usize) -> bool {
         match line.instr {
             Instr::OnOutcome(outcome, ..) if !outcome.unknown() && is_last_call => return true,
             Instr::OnOutcome(outcome, ..) => is_checked_later |= !outcome.unknown(),
+            Instr::Call(ref op) if op.is_declaration() => {}
             Instr::Call(ref op) if verb != "insert" || has_committed || op.verb() == "begin" => {
                 break;
             }

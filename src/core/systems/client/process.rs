@@ -112,7 +112,7 @@ impl Client {
                 return self.library.call(cx, task, own);
             }
         }
-        Flow::Done(Outcome::Ok)
+        Flow::Declared
     }
 
     fn check(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) -> Flow {
@@ -318,13 +318,12 @@ impl Actor<Locks> for Client {
                 ref condition,
                 within,
                 more,
-                retry_reads,
+                retry,
                 then,
                 from,
             } => {
                 let tests = Cells::default();
-                let write =
-                    (value, Write { number: 0, value: 0, more, retry_reads, then, from, tests });
+                let write = (value, Write { number: 0, value: 0, more, retry, then, from, tests });
                 self.write(cx, task, (cell, lock, fence.as_ref()), within, write, condition)
             }
             Op::Claim { lock, within } => match self.next_home(*lock, None) {
@@ -345,7 +344,7 @@ impl Actor<Locks> for Client {
                 let subject = subject_now(cx, subject);
                 let section = state.work.section_of_job(cx, task, (*name, subject));
                 cx.note(Testimony::Job { section, job: *name, subject, writes: *writes });
-                Flow::Done(Outcome::Ok)
+                Flow::Declared
             }
         }
     }

@@ -115,7 +115,11 @@ pub(super) fn missing(version: Version, op: &OwnOp) -> Option<&'static str> {
 
 fn op(mut instruction: Instruction, s: &mut Scanner<'_>, names: &mut LocalNames) -> Parsed<OwnOp> {
     if s.accept_keyword("as") {
-        instruction.into = Some(names.local(local_name(s)?));
+        let place = names.local(local_name(s)?);
+        if instruction.verb() == "TTL" {
+            names.set_origin(place, Origin::Seconds);
+        }
+        instruction.into = Some(place);
     } else if instruction.verb() == "GET" {
         // Like `read`, it sets a local of the same name.
         let key = instruction.keys[0].to_string();
@@ -203,6 +207,9 @@ fn command(
     op(instruction, s, names)
 }
 
+const NOT_SECONDS: &str =
+    "seconds, but a length counts milliseconds; write `PX`, `PSETEX` or `PEXPIRE`";
+
 /// Refuses a time for `EXAT` or `PXAT` that would work only because the simulated clock starts at 0.
 /// `relative` is the option without its `AT`.
 fn check_time(relative: &str, origin: Origin, start: &Scanner<'_>) -> Parsed<()> {
@@ -280,9 +287,7 @@ fn whole_argument(slot: Slot, s: &mut Scanner<'_>, names: &mut LocalNames) -> Pa
     let (start, missing) = (s.clone(), s.expected(wanted));
     let expr = names.operand(s).map_err(|error| if is_missing { missing } else { error })?;
     if slot == Slot::Seconds && names.origin(&expr) == Origin::Duration {
-        return Err(start.expected(
-            "seconds, but a length counts milliseconds; write `PX`, `PSETEX` or `PEXPIRE`",
-        ));
+        return Err(start.expected(NOT_SECONDS));
     }
     Ok(Argument::Number(slot, expr))
 }
@@ -323,6 +328,15 @@ fn eval(s: &mut Scanner<'_>, names: &mut LocalNames, known: &mut Vocabulary) -> 
         Argument::Number(_, value) => Some(names.origin(value)),
         _ => None,
     });
+    let names_any = |words: &[&str]| {
+        source.split(|c: char| !c.is_ascii_alphabetic()).any(|word| words.contains(&word))
+    };
+    let takes_seconds = names_any(&["EX", "SETEX", "EXPIRE"])
+        && !names_any(&["PX", "PSETEX", "PEXPIRE"])
+        && !source.contains('/');
+    if takes_seconds && origins.clone().any(|origin| origin == Origin::Duration) {
+        return Err(at_script.expected(NOT_SECONDS));
+    }
     let is_fixed = origins.max() <= Some(Origin::Duration);
     for relative in
         ["EX", "PX"].into_iter().filter(|own| is_fixed && source.contains(&format!("{own}AT")))
