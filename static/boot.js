@@ -9,7 +9,7 @@ import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
 import { begin, counted, end } from "./pending.js";
 import { forgetDone, isDone, keepLastLesson, keepPlace, markDone, markShown, wasShown } from "./progress.js";
-import { built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, keepFullScreen, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
+import { ROOT, built, currentRoute, fileUrl, gatherAddress, isBuilt, isHere, keepFullScreen, lessonFile, lessonOf, listed, noteOwner, urlOf } from "./site.js";
 import { applyTheme } from "./theme.js";
 import { followStageButtons } from "./stage.js";
 import { canStore, currentStudent, followStudent, lookAtStudent, removeStudent, siteStorage, students, switchStudent } from "./storage.js";
@@ -161,6 +161,14 @@ addEventListener("keydown", () => document.documentElement.classList.add("uses-k
 staticPart.querySelector(".opening")?.classList.toggle("is-elsewhere", /[#&](part|level)=/.test(location.hash));
 followStageButtons();
 explainTerms();
+// Somebody who comes by the assignment's link may not be the one who has left nameless answers in this tab.
+if (built.kind === "homework" && performance.getEntriesByType("navigation")[0]?.type === "navigate" && !document.referrer.startsWith(ROOT)) {
+  try {
+    siteStorage("session").removeItem("lockscope.own-answers");
+  } catch {
+    // Blocked storage has no such note.
+  }
+}
 // The homework page reads the storage anew, and its table of grades must outlast a switch.
 followStudent({ reloads: built.kind !== "homework" });
 follow();

@@ -148,12 +148,12 @@ function leave() {
 
 // ---- The way to a problem or a lesson, and back --------------------------------------------------------------------
 
-/** The reader may never return, so the ticks count now. The tab also keeps them for the way back. */
+/** The reader may never return, so the ticks count now. The tab also keeps the answer for the way back. */
 function leavePage() {
   if (!begun) return;
   const ticks = [...begun.querySelectorAll("input")].map((point) => point.checked);
   try {
-    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, ticks, reviewBefore, wasAsked: seen.has(answering) }));
+    siteStorage("session").setItem(KEY, JSON.stringify({ id: begun.id, typed: ownAnswer.value, ticks, reviewBefore, wasAsked: seen.has(answering) }));
   } catch {
     // The reader then compares from memory.
   }
@@ -166,6 +166,8 @@ function returnToPage() {
     const kept = JSON.parse(siteStorage("session").getItem(KEY));
     siteStorage("session").removeItem(KEY);
     if (!kept || kept.id !== begun?.id) return;
+    // A full storage has not taken it.
+    ownAnswer.value ||= kept.typed;
     begun.querySelectorAll("input").forEach((point, index) => { point.checked = kept.ticks[index]; });
     ({ reviewBefore } = kept);
     if (kept.wasAsked) seen.add(answering);
@@ -176,6 +178,15 @@ function returnToPage() {
 
 // ---- The screens ---------------------------------------------------------------------------------------------------
 
+/** Tells one attempt at a question from the next. */
+const attemptAfter = (review) => JSON.stringify(review ?? null);
+
+/** An answer that was left without the last button stays until its question is due again. */
+function unfinishedAnswer({ id }) {
+  const [[attempt, ...lines], review] = [typedAnswer(id).split("\n"), reviews().get(id)];
+  return review && attempt !== attemptAfter(review) && daysUntil(review, new Date()) <= 0 ? "" : lines.join("\n");
+}
+
 function begin(question) {
   if (begun === question) return;
   leave();
@@ -184,7 +195,7 @@ function begin(question) {
   reviewBefore = reviews().get(question?.id);
   reviewSeen = reviewBefore;
   seen.clear();
-  ownAnswer.value = question ? typedAnswer(question.id) : "";
+  ownAnswer.value = question ? unfinishedAnswer(question) : "";
   for (const point of question?.querySelectorAll("input") ?? []) point.checked = false;
   for (const followUp of question?.querySelectorAll("details") ?? []) followUp.open = false;
   seconds = 0;
@@ -277,7 +288,7 @@ function show() {
   else scrollTo(0, 0);
 }
 
-ownAnswer.addEventListener("input", () => begun && keepTypedAnswer(begun.id, ownAnswer.value));
+ownAnswer.addEventListener("input", () => begun && keepTypedAnswer(begun.id, `${attemptAfter(reviewBefore)}\n${ownAnswer.value}`));
 byId("stop-clock").addEventListener("click", () => runClock(!ticking));
 for (const question of questions) question.querySelector("button").addEventListener("click", () => finish(question));
 addEventListener("hashchange", show);

@@ -116,12 +116,15 @@ pub fn i_wrote(title: &str) -> String {
     format!("I wrote “{title}”")
 }
 
-pub fn copied(title: &str) -> String {
-    format!("You now have a copy of the answer to “{title}”.")
+pub fn now_yours(title: &str) -> String {
+    format!("The answer to “{title}” is now yours.")
 }
 
+pub const TAKEN_BY_ANOTHER: &str = "Another student says that they wrote answers under your name, \
+    so those have left your file. Did you write one yourself?";
+
 pub fn who_is_there(who: &str) -> String {
-    format!("{who} has downloaded answers here. Who is working now?")
+    format!("{who} has saved answers to a file here. Who is working now?")
 }
 
 pub fn i_am(who: &str) -> String {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
-import { ASSIGNMENT, attack, button, download, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
+import { ASSIGNMENT, attack, button, handIn, hasSolved, link, openFile, sign, upload } from "./homework.mjs";
 import { SUB_PATH, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { address as addressOf } from "./rest.mjs";
@@ -154,7 +154,7 @@ test("after a hand-in, the page asks who is there before it shows a program", pa
   await link(tab, "Take turns").click();
   await tab.locator(":focus", { hasText: "Who is working now?" }).waitFor();
   await tab.goto(new URL(`../${ASSIGNMENT.problem}`, tab.url()).href, { waitUntil: "commit" });
-  await tab.getByText("Anna (7) has downloaded answers here.").waitFor();
+  await tab.getByText("Anna (7) has saved answers to a file here.").waitFor();
   assert.doesNotMatch(await tab.locator("main").textContent(), /# Anna/);
   await shot(tab, "kept-who");
   await accessible(tab);
@@ -172,14 +172,14 @@ test("a solution that this browser has shown is no answer", page(async ({ open }
   assert.equal(await button(tab, "Use this as my answer").count(), 0);
 }));
 
-test("a student takes a copy of what he has solved under another's name, and she loses nothing", page(async ({ open }) => {
+test("a student takes along what he has solved under another's name, and her file is as it was", page(async ({ open }) => {
   const tab = await start(open);
   await sign(tab, ANNA);
   await link(tab, "Take turns").click();
   await field(tab).fill(RIGHT);
   await link(tab, "Back to the assignment").click();
   await hasSolved(tab, 1);
-  await handIn(tab);
+  const { answers: hers } = await handIn(tab);
 
   await link(tab, "Take turns").click();
   await field(tab).fill(`# Ben\n${RIGHT}`);
@@ -207,8 +207,16 @@ test("a student takes a copy of what he has solved under another's name, and she
   assert.deepEqual(his, { "take-turns": [`# Ben\n${RIGHT}`], "break-it.2.help": [PAUSE, "set resource.check token"] });
 
   await button(tab, "Switch to Anna (7)").click();
+  await hasSolved(tab, 1);
+  assert.deepEqual((await handIn(tab)).answers, hers);
+
+  // He may have taken what she had not downloaded yet.
+  await tab.getByText("so those have left your file").waitFor();
+  await shot(tab, "kept-take-back");
+  await button(tab, /^I wrote “Exercise/).click();
   await hasSolved(tab, 2);
-  assert.deepEqual((await handIn(tab)).answers, his);
+  await button(tab, "None of this is mine").click();
+  assert.deepEqual((await handIn(tab)).answers, { ...his, ...hers });
 }));
 
 test("a file joins the work of another machine, and a wrong file changes nothing", page(async ({ open }) => {
@@ -243,6 +251,15 @@ test("a page that has stood open since one student signed asks the next one", pa
   await tab.getByText("Not solved yet").waitFor();
   await tab.getByLabel("Your name").fill("Ben");
   await tab.getByText("belongs to Anna (7).").waitFor();
+}));
+
+test("the next student in the same tab is asked about answers without a name", page(async ({ open }) => {
+  const tab = await start(open);
+  await link(tab, "Take turns").click();
+  await field(tab).fill(WRONG);
+  await visit(tab, ASSIGNMENT.page);
+  await sign(tab, { name: "Ben", number: "8" });
+  await tab.getByText("Are they yours?").waitFor();
 }));
 
 test("answers without a name do not become those of the next student who signs", page(async ({ open }) => {
@@ -297,7 +314,7 @@ test("with a full storage the page says so, and the tab still hands in its pass"
   await warning.waitFor();
   await sign(tab, ANNA);
   await button(tab, "They are mine").click();
-  assert.deepEqual(JSON.parse(await download(tab, button(tab, "Download my answers"))).answers, { "take-turns": [RIGHT] });
+  assert.deepEqual((await handIn(tab)).answers, { "take-turns": [RIGHT] });
   for (const address of ["", "interview.html"]) {
     await visit(tab, address);
     await tab.getByText("storage is blocked or full").waitFor();

@@ -98,6 +98,15 @@ impl Versions {
         }
     }
 
+    /// Takes the status from each version that a hand-in would prefer to these texts.
+    pub fn go_back_to(&mut self, texts: &[String]) {
+        let preferred = self.candidates().into_iter().take_while(|one| one.texts != texts);
+        let preferred = Vec::from_iter(preferred.cloned());
+        for one in self.0.iter_mut().filter(|one| preferred.contains(one)) {
+            one.status = Status::Replaced;
+        }
+    }
+
     /// The versions that a hand-in prefers to the draft: the last pass first, and the unchecked last.
     pub fn candidates(&self) -> Vec<&Version> {
         let mut all = Vec::from_iter(self.0.iter().filter(|one| one.status > Status::Replaced));

@@ -49,7 +49,9 @@ impl Kind {
         Some(match parts[..] {
             ["done" | "place" | "shown" | "read" | "answer", _, ..]
             | ["last-lesson" | "last-part" | "full-round"]
-            | ["draft", "homework", "name" | "id" | "downloaded" | "opened", ..] => Kind::Note,
+            | ["draft", "homework", "name" | "id" | "downloaded" | "opened" | "taken", ..] => {
+                Kind::Note
+            }
             ["draft", "homework", "profiles"] => Kind::Words,
             ["interview"] => Kind::Reviews,
             ["draft", "changed", ..] => Kind::ChangeTime,

@@ -344,8 +344,15 @@ impl State {
             shown[index]
                 && !solved[index]
                 && !task.hides_solution
-                && task.solution.iter().all(|edit| self.edits().contains(&edit.text))
+                && task.solution.iter().all(|edit| self.has_edit(&edit.text))
         })
+    }
+
+    /// Whether the run has this edit, in any spelling.
+    fn has_edit(&self, text: &str) -> bool {
+        let run = &self.show().run;
+        let nodes = Vec::from_iter(run.names().nodes.iter().map(|node| node.id.as_str()));
+        parse_edit(text, &nodes).is_ok_and(|edit| run.compiled.edits.contains(&edit))
     }
 }
 

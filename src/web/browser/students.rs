@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use super::storage::local;
+use super::storage::{local, session};
 
 const HAS_LEFT: &str = "lockscope.has-left";
 
@@ -72,11 +72,17 @@ pub fn others() -> Vec<Student> {
 
 /// Whether the current student has handed in, and nobody has said since who is at the computer.
 pub fn may_have_left() -> bool {
-    local().is_some_and(|storage| storage.get_item(HAS_LEFT).is_ok_and(|flag| flag.is_some()))
+    let mut storages = [local(), session()].into_iter().flatten();
+    storages.any(|storage| storage.get_item(HAS_LEFT).is_ok_and(|flag| flag.is_some()))
 }
 
-/// Sets what [`may_have_left`] tells.
+/// Sets what [`may_have_left`] tells. If the storage is full, at least this tab knows.
 pub fn set_has_left(has_left: bool) {
-    let Some(storage) = local() else { return };
-    let _ = if has_left { storage.set_item(HAS_LEFT, "1") } else { storage.remove_item(HAS_LEFT) };
+    for storage in [local(), session()].into_iter().flatten() {
+        if !has_left {
+            let _ = storage.remove_item(HAS_LEFT);
+        } else if storage.set_item(HAS_LEFT, "1").is_ok() {
+            return;
+        }
+    }
 }

@@ -5,20 +5,14 @@ use lockscope_state::strings::{FILES, SAVE_WORK};
 use yew::prelude::*;
 
 use super::open_file::OpenFile;
+use super::storage_warning::save_work;
 use super::translation::translatable;
-use crate::browser::{drafts, storage, students};
 
 #[component]
 pub fn MyWork() -> Html {
     let result = use_state_eq(|| "");
     let setter = result.setter();
-    let onclick = move |_| {
-        setter.set(storage::save_file(None));
-        // A student may hand in this file, and leave a shared computer.
-        if drafts::draft("homework.opened").is_some() {
-            students::set_has_left(true);
-        }
-    };
+    let onclick = move |_| setter.set(save_work(None));
     translatable(html! {
         <div class="page">
             <main class="home my-work">

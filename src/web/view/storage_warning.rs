@@ -2,12 +2,12 @@
 //! to a file.
 
 use lockscope_state::action::PageAction;
-use lockscope_state::{Action, strings};
+use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::translation::translatable;
 use crate::browser::dispatch::StateProps;
-use crate::browser::{self, storage};
+use crate::browser::{self, drafts, storage, students};
 
 /// Warns that the browser cannot store the work, and offers remedies. The learner can dismiss the
 /// warning.
@@ -39,11 +39,20 @@ pub fn StorageWarning(props: &StateProps) -> Html {
     })
 }
 
+/// Downloads all saved work, and says how that went.
+pub fn save_work(open: Option<&State>) -> &'static str {
+    // A student may hand in this file, and leave a shared computer.
+    if drafts::draft("homework.opened").is_some() {
+        students::set_has_left(true);
+    }
+    storage::save_file(open)
+}
+
 /// The button that exports all branches.
 pub fn save_button(props: &StateProps) -> Html {
     let (state, to) = (props.state.clone(), props.to.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Page(PageAction::Notice(storage::save_file(Some(&state)))));
+        to.dispatch(Action::Page(PageAction::Notice(save_work(Some(&state)))));
     });
     html! { <button type="button" class="plain" {onclick}>{ strings::SAVE_WORK }</button> }
 }

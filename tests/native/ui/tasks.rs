@@ -49,6 +49,10 @@ fn only_a_change_fulfils_a_task() {
             {
                 assert!(again.at_goal() && !again.story.tasks().solved[index], "{file} {level:?}");
             }
+            let respell = |text: &str| text.replace("crash", "kill").replace(".5s", "500ms");
+            let edits = task.solution.iter().map(|edit| respell(&edit.text)).collect();
+            let retyped = seen.after(Action::Edit(EditAction::Open(state.variant(), edits, 0)));
+            assert!(retyped.shows_solution(), "{file} {level:?}");
             let edits = task.solution.iter().map(|edit| edit.text.clone()).collect();
             let own = state.after(Action::Edit(EditAction::Open(state.variant(), edits, 0)));
             let own = own.after(Action::Playback(PlaybackAction::End));

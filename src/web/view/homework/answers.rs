@@ -118,6 +118,13 @@ impl KeptAnswer {
         (!self.is_exercise && draft.is_some_and(|draft| draft != answer)).then_some(newer)
     }
 
+    /// Makes this earlier answer, or none, the one to hand in. The later ones stay as versions.
+    pub fn go_back_to(&self, answer: Option<&[String]>) {
+        let texts = answer.map_or_else(|| self.kept.first.clone(), |answer| self.texts(answer));
+        self.kept.replace(&texts);
+        self.kept.update(|versions| versions.go_back_to(&texts));
+    }
+
     /// Stores the results that the book has found. Returns whether one was new.
     pub fn note_results(&self, book: &Gradebook, task: usize) -> bool {
         let before = self.kept.versions();
