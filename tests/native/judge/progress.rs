@@ -36,6 +36,19 @@ fn two_clients_that_make_way_for_each_other_do_not_get_on_whenever_one_looks() {
 }
 
 #[test]
+fn a_holder_that_is_cut_off_in_its_release_has_stalled_nobody() {
+    for millis in (12_200..12_500).step_by(10) {
+        let run = Case::new(&[("x", 0)])
+            .set("lease.ttl", "10m")
+            .until(&format!("{millis}ms"))
+            .client("client-a", "0s", "acquire; read x; write x = x + 1; work 12s; release")
+            .client("client-b", "100ms", "acquire; read x; write x = x + 1; release")
+            .run();
+        assert_ne!(word(&run), "No progress.", "at {millis} ms");
+    }
+}
+
+#[test]
 fn two_clients_that_wait_for_each_other_are_deadlocked() {
     let program = |one: &str, other: &str| format!("acquire {one}; work 1s; acquire {other}");
     let mut case = Case::new(&[])

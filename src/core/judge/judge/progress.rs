@@ -297,8 +297,15 @@ impl Judge {
         let only_leads = |holder| {
             [holder, client].iter().all(|one| self.setup.idlers.contains(one)) && self.runs(holder)
         };
-        if others.any(|(holder, _)| acts(holder) && (self.works(holder, end) || only_leads(holder)))
-        {
+        // A time limit may cut off the release that follows a long computation.
+        let hands_over = |holder| {
+            let last = self.progress.last_sign(holder, true);
+            self.requests.contains_key(&(lock, holder, Ask::Release))
+                && last.is_some_and(|last| end.since(last) < PATIENCE)
+                && self.runs(holder)
+        };
+        let works = |holder| acts(holder) && (self.works(holder, end) || only_leads(holder));
+        if others.any(|(holder, _)| works(holder) || hands_over(holder)) {
             return None;
         }
         let changed_hands = self.grant_moments.iter().rfind(|grant| grant.1 == lock);
