@@ -178,13 +178,24 @@ function returnToPage() {
 
 // ---- The screens ---------------------------------------------------------------------------------------------------
 
-/** Tells one attempt at a question from the next. */
-const attemptAfter = (review) => JSON.stringify(review ?? null);
+/** Stores the answer so far. The review before it tells this attempt from the next. */
+function keepAttempt() {
+  if (!begun) return;
+  const ticks = [...begun.querySelectorAll("input")].map((point) => point.checked);
+  keepTypedAnswer(begun.id, JSON.stringify({ typed: ownAnswer.value, ticks, before: reviewBefore }));
+}
 
 /** An answer that was left without the last button stays until its question is due again. */
-function unfinishedAnswer({ id }) {
-  const [[attempt, ...lines], review] = [typedAnswer(id).split("\n"), reviews().get(id)];
-  return review && attempt !== attemptAfter(review) && daysUntil(review, new Date()) <= 0 ? "" : lines.join("\n");
+function unfinishedAttempt({ id }) {
+  const review = reviews().get(id);
+  try {
+    const attempt = JSON.parse(typedAnswer(id));
+    const isOver = review && JSON.stringify(attempt.before) !== JSON.stringify(review) && daysUntil(review, new Date()) <= 0;
+    return isOver ? undefined : attempt;
+  } catch {
+    // Nothing was kept.
+    return undefined;
+  }
 }
 
 function begin(question) {
@@ -192,11 +203,12 @@ function begin(question) {
   leave();
   room.querySelector("iframe")?.remove();
   begun = question;
-  reviewBefore = reviews().get(question?.id);
-  reviewSeen = reviewBefore;
+  const attempt = question && unfinishedAttempt(question);
+  reviewSeen = reviews().get(question?.id);
+  reviewBefore = attempt ? attempt.before : reviewSeen;
   seen.clear();
-  ownAnswer.value = question ? unfinishedAnswer(question) : "";
-  for (const point of question?.querySelectorAll("input") ?? []) point.checked = false;
+  ownAnswer.value = attempt?.typed ?? "";
+  question?.querySelectorAll("input").forEach((point, index) => { point.checked = Boolean(attempt?.ticks?.[index]); });
   for (const followUp of question?.querySelectorAll("details") ?? []) followUp.open = false;
   seconds = 0;
   showSeconds();
@@ -288,7 +300,7 @@ function show() {
   else scrollTo(0, 0);
 }
 
-ownAnswer.addEventListener("input", () => begun && keepTypedAnswer(begun.id, `${attemptAfter(reviewBefore)}\n${ownAnswer.value}`));
+room.addEventListener("input", keepAttempt);
 byId("stop-clock").addEventListener("click", () => runClock(!ticking));
 for (const question of questions) question.querySelector("button").addEventListener("click", () => finish(question));
 addEventListener("hashchange", show);
