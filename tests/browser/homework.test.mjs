@@ -8,11 +8,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { binary } from "./cli.mjs";
-import { button, classOf, download, handedIn, link, upload } from "./homework.mjs";
+import { ASSIGNMENT, attack, button, classOf, download, handedIn, link, sign, upload } from "./homework.mjs";
 import { below, page, running, shot } from "./lib.mjs";
 import { problemFiles } from "./problems.mjs";
 import { address, ignorePending } from "./rest.mjs";
-import { openToday } from "./story.mjs";
+import { TODAY, openToday } from "./story.mjs";
 
 const [TURNS] = problemFiles();
 const [RIGHT, WRONG] = ["right", "wrong"].map((wanted) => TURNS.examples.find(({ kind }) => kind === wanted).programs);
@@ -206,4 +206,18 @@ test("a cut link and a failed adversary are named, and cost no point", page(asyn
   await graded(tab, "Graded 1 student");
   await tab.goto(url.split(",")[0]);
   await tab.getByText("link is cut off").waitFor();
+}));
+
+test("after a download, a task asks who is working even if it is opened without the assignment", page(async ({ open }) => {
+  const tab = await openToday(open, ASSIGNMENT.page, { started: false });
+  await sign(tab, { name: "Ann Adams", number: "1" });
+  await link(tab, "Take turns").first().click();
+  await tab.locator("#program-0").fill(RIGHT[0]);
+  assert.ok(await attack(tab));
+  await tab.goto(TODAY.url + ASSIGNMENT.page);
+  await download(tab, button(tab, "Download my answers"));
+  await tab.goto(`${TODAY.url}lessons/problem-take-turns.html`);
+  await button(tab, "I am Ann Adams").click();
+  await tab.goto(`${TODAY.url}lessons/problem-take-turns.html`);
+  assert.equal(await tab.locator("#program-0").inputValue(), RIGHT[0]);
 }));

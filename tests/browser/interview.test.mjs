@@ -194,6 +194,17 @@ test("each screen is accessible, the cheat sheet fits one page at 9 pt, and the 
   }
 }));
 
+test("ticks outlast their tab, and a further one adds to them", page(async ({ open }) => {
+  const first = await openRoom(open, "#fencing");
+  await link(first, "Skip to the model answer").click();
+  for (const index of [0, 1]) await first.getByRole("checkbox").nth(index).check();
+  const [second, address] = [await first.context().newPage(), first.url()];
+  await first.goto("about:blank");
+  await second.goto(address);
+  await second.getByRole("checkbox").nth(2).check();
+  assert.equal(await second.getByRole("checkbox", { checked: true }).count(), 3);
+}));
+
 test("a typed answer outlasts its tab", page(async ({ open }) => {
   const first = await openRoom(open, "#fencing");
   await first.getByRole("textbox").fill("A rising number.");

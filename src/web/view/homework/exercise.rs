@@ -24,7 +24,9 @@ thread_local! {
 
 /// [`State::open`], within the assignment if there is one.
 pub fn open_lesson(lesson: Lesson, place: &Destination) -> Result<State, String> {
-    ask_who_is_there();
+    ask_who_is_there(
+        |item| matches!(item, Item::Exercise(id, _, level) if *id == lesson.id && Some(*level) == place.level),
+    );
     let mut state = State::open(lesson, place)?;
     LINKED.set(state.edits().to_vec());
     IS_OWN.set(false);

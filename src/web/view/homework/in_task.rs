@@ -1,6 +1,6 @@
 //! What an assignment adds to the page of a problem or an exercise.
 
-use lockscope_homework::strings;
+use lockscope_homework::{Assignment, Item, strings};
 use lockscope_narrate::isolated;
 use lockscope_state::story::main_button::ASSIGNMENT_ROUTE;
 use lockscope_state::strings::BACK_TO_ASSIGNMENT;
@@ -15,12 +15,19 @@ pub fn is_homework() -> bool {
 }
 
 /// Leaves for the assignment's page if that has to ask who is working. Returns whether it has left.
-pub fn ask_who_is_there() -> bool {
-    let must_ask = is_homework() && students::may_have_left();
-    if must_ask {
-        browser::visit(ASSIGNMENT_ROUTE);
-    }
-    must_ask
+/// `is_shown` tells this page's task, which the next student may also reach without the assignment.
+pub fn ask_who_is_there(is_shown: impl Fn(&Item) -> bool) -> bool {
+    let last = drafts::draft("homework.opened").and_then(|query| Assignment::read(&query).ok());
+    let route = match last {
+        _ if !students::may_have_left() => return false,
+        _ if is_homework() => ASSIGNMENT_ROUTE.into(),
+        Some(last) if last.items.iter().any(is_shown) && site::author().is_none() => {
+            format!("{ASSIGNMENT_ROUTE}?{}", last.query())
+        }
+        _ => return false,
+    };
+    browser::visit(&route);
+    true
 }
 
 /// Leads back to the assignment, if the learner has come from one.

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockscope_homework::Item;
 use lockscope_problem::{Problem, Verdict};
 use lockscope_state::page::layout::Layout;
 use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
@@ -37,7 +38,7 @@ enum Tab {
 /// # Errors
 /// Tells the learner what did not arrive.
 pub async fn open(id: String) -> Result<Html, String> {
-    if ask_who_is_there() {
+    if ask_who_is_there(|item| matches!(item, Item::Problem(own) if page_id(own) == id)) {
         return Ok(Html::default());
     }
     let packed = Shared(Rc::new(lessons::problem(&id).await?));
