@@ -7,7 +7,7 @@ use lockscope_core::sim::{Halt, ProcId};
 use lockscope_narrate::short_name;
 
 use super::arrows::message_arrow;
-use super::primitives::{Dash, Element, Fill, Ink, Primitive, filled, in_hue, pen, text};
+use super::primitives::{Dash, Element, Fill, Ink, Primitive, filled, in_hue, pattern, pen, text};
 use super::shapes::paths;
 use super::story::styled;
 use crate::hue::HUES;
@@ -79,8 +79,8 @@ const CAPTIONS: &[(Swatch, &str)] = &[
     (Swatch::Ballot, "agreed, refused, no reply"),
 ];
 
-/// The legend for the Help: each mark's picture, name and meaning. The pictures use the hatch
-/// patterns that the page defines.
+/// The legend for the Help: each mark's picture, name and meaning. The hatched one has its own
+/// pattern, because that of a hidden stage paints nothing.
 pub fn help_legend() -> Vec<(Option<Element>, &'static str, &'static str)> {
     let picture = |samples: &[Swatch]| {
         let (mut drawn, mut x) = (Vec::new(), 2);
@@ -89,6 +89,9 @@ pub fn help_legend() -> Vec<(Option<Element>, &'static str, &'static str)> {
             x += swatch.width() + 4;
         }
         let svg = Element::new("svg").with("width", x).with("height", 34).with("aria-hidden", true);
+        let is_hatched = matches!(samples, [Swatch::Belief(Role::Stale)]);
+        let hatching = is_hatched.then(|| pattern(Role::Stale, "help").with("class", HUES[0]));
+        let svg = svg.with("class", "help-sample").holding(hatching);
         (!drawn.is_empty()).then(|| svg.holding(in_hue(HUES[0], &drawn)))
     };
     HELP.iter().map(|(samples, name, meaning)| (picture(samples), *name, *meaning)).collect()

@@ -245,19 +245,20 @@ fn digit(n: u32) -> char {
 /// The roles that have a hatch pattern.
 pub(super) const HATCHED: [Role; 3] = [Role::Muted, Role::Hold, Role::Stale];
 
+pub(super) fn pattern(role: Role, name: &str) -> Element {
+    let line = Element::new("line").with("class", format!("s-{}", role.word()));
+    let line = line.with("x1", 0).with("y1", 0).with("x2", 0).with("y2", 5);
+    Element::new("pattern")
+        .with("id", format!("hatch-{name}"))
+        .with("width", 4)
+        .with("height", 5)
+        .with("patternUnits", "userSpaceOnUse")
+        .with("patternTransform", "rotate(45)")
+        .holding([line.with("stroke-width", 2)])
+}
+
 /// The patterns that hatched areas refer to.
 pub fn defs() -> Element {
-    let pattern = |role: Role, name: &str| {
-        let line = Element::new("line").with("class", format!("s-{}", role.word()));
-        let line = line.with("x1", 0).with("y1", 0).with("x2", 0).with("y2", 5);
-        let pattern = Element::new("pattern")
-            .with("id", format!("hatch-{name}"))
-            .with("width", 4)
-            .with("height", 5)
-            .with("patternUnits", "userSpaceOnUse")
-            .with("patternTransform", "rotate(45)");
-        Element { children: vec![line.with("stroke-width", 2)], ..pattern }
-    };
     Element::new("defs")
         .holding(HATCHED.map(|role| pattern(role, role.word())))
         .holding(HUES.map(|hue| pattern(Role::Stale, hue).with("class", hue)))

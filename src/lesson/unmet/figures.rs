@@ -1,7 +1,8 @@
 //! Words for a goal about figures and cells.
 
+use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Binary, Expr, Micros};
+use lockscope_core::sim::{Binary, Event, Expr, Micros, What};
 use lockscope_narrate as narrate;
 
 use crate::assertion::{holds, values};
@@ -50,10 +51,12 @@ const SPANS: &[(&str, &str)] = &[
     ("wait_us_p50", "the median wait for the lock"),
     ("wait_us_p95", "the 95th percentile of the waits for the lock"),
     ("wait_us_max", "the longest wait for the lock"),
-    ("recovery_us", "the wait after a crash"),
+    ("recovery_us", RECOVERY),
     ("idle_us", "the time in which clients wait for a free lock"),
     ("paused_us", "the length of the pauses"),
 ];
+
+const RECOVERY: &str = "the wait after a crash";
 
 /// Each comparison with its opposite and its words.
 const COMPARISONS: [(Binary, Binary, &str); 6] = [
@@ -73,7 +76,19 @@ pub fn missed(run: &Run, expr: &Expr) -> String {
 /// Says that a figure has to arise in the run, or must not.
 pub fn presence(run: &Run, figure: usize, wanted: bool) -> String {
     let name = name(run, &Expr::Var(figure));
+    let is_crash = |event: &&Event<Testimony>| matches!(event.what, What::Crash(_));
+    let crash = run.record.events.iter().rfind(is_crash).map(|event| event.at);
+    let is_later_grant = |event: &Event<Testimony>| {
+        Some(event.at) >= crash && matches!(event.note(), Some(Testimony::Grant { .. }))
+    };
+    let still_waits = crash.is_some() && !run.record.events.iter().any(is_later_grant);
     match wanted {
+        true if still_waits && span(figure) == Some(RECOVERY) => {
+            format!(
+                "after the crash, nobody gets the lock before the run ends at {}",
+                narrate::span(run.end)
+            )
+        }
         true => format!("this run does not show {name} yet"),
         false => format!("the goal needs a run in which {name} cannot be measured"),
     }

@@ -131,6 +131,7 @@ const CHEATS: &[Attempt] = &[
     (9, 1, Challenge, "suspend client-a before write#1 for 12s"),
     (9, 2, Challenge, "at 2s cut client-a lock-service"),
     (10, 1, Challenge, "at 24s crash client-a"),
+    (10, 1, Challenge, "at 4.9s pause client-a for 12s; at 24s crash client-a; set lease.ttl 60s"),
     (11, 1, Challenge, "set acquire.retry 1s; set acquire.jitter 2s; set link.delay 1ms"),
     (12, 1, Challenge, "at 800ms pause zk-b for 5m; at 800ms pause zk-c for 5m"),
     (12, 2, Challenge, "at 0.6s pause client-b for 5s"),
