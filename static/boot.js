@@ -3,6 +3,7 @@
 //
 // Both pages have two parts: `.static-part` is what the build wrote, and `#app` is where the program draws.
 
+import { followPlans, turnPlan } from "./class-plan.js";
 import { keepStillInFrame } from "./frame.js";
 import { fetchChunk, fetchFile, loadWorkbenchStyle, logIfUnexpected, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
@@ -142,7 +143,7 @@ globalThis.lockscope = {
   fetchLesson,
   fetchPlayground: (edition) => fetchFile(edition ? `playground.${edition}.json` : built.playground),
   savePicture: async (name) => (await counted("picture", import("./picture.js"))).savePicture(name),
-  urlOf, visit, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms, begin, end,
+  urlOf, visit, turnPlan, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms, begin, end,
   siteStorage, canStore, currentStudent, students, switchStudent, lookAtStudent, removeStudent,
   isDone, markDone, forgetDone, wasShown, markShown, notePlace,
   author: () => history.state?.by,
@@ -160,6 +161,7 @@ addEventListener("keydown", () => document.documentElement.classList.add("uses-k
 // The still picture shows the first part, which would mislead a reader who is on the way to another.
 staticPart.querySelector(".opening")?.classList.toggle("is-elsewhere", /[#&](part|level)=/.test(location.hash));
 followStageButtons();
+followPlans(visit);
 explainTerms();
 // Somebody who comes by the assignment's link may not be the one who has left nameless answers in this tab.
 if (built.kind === "homework" && performance.getEntriesByType("navigation")[0]?.type === "navigate" && !document.referrer.startsWith(ROOT)) {

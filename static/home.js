@@ -360,9 +360,10 @@ async function onRoute() {
 }
 
 /** Tells the lesson page the reader's path, so that "Next lesson" follows it. Each line has an id and a title. */
-function rememberPath() {
-  const cards = routed?.startsWith("#/path/") ? views.get(routed)?.querySelectorAll(".card-link[data-lesson]") : [];
-  const lines = [...cards ?? []].map((card) => `${card.dataset.lesson} ${card.querySelector(".card-title").textContent}`);
+function rememberPath(link) {
+  const path = routed?.startsWith("#/path/") ? views.get(routed) : link.closest(".class-plans ol");
+  const cards = path?.querySelectorAll(".card-link[data-lesson], .plan-step[data-lesson]") ?? [];
+  const lines = [...cards].map((card) => `${card.dataset.lesson} ${card.dataset.title ?? card.querySelector(".card-title").textContent}`);
   tryStorage(() => siteStorage("session").setItem(PATH_KEY, lines.join("\n")));
 }
 
@@ -374,7 +375,7 @@ function onClick({ target }) {
   rememberPlace(link);
   // An example leads to new hits, and the reader goes on with the first one.
   if (link.hash.startsWith(`${SEARCH}?`)) places[SEARCH] = { top: 0, link: 0 };
-  rememberPath();
+  rememberPath(link);
 }
 
 // On other pages the search field is a form, which submits to this page as `?q=...`.

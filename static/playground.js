@@ -97,7 +97,8 @@ function reportClicker(/** @type {KeyboardEvent} */ event) {
   const isPlain = !(event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey);
   if (isTaken || target.closest("dialog") || !isPlain || !document.documentElement.classList.contains("stage-alone")) return;
   event.preventDefault();
-  if (direction === "back" || !isLateSkip()) host.dispatchEvent(new Event(direction));
+  if (still.isConnected && direction === "forward" && laterStills[presses]) turnStill();
+  else if (direction === "back" || !isLateSkip()) host.dispatchEvent(new Event(direction));
 }
 
 function leadToCourse(/** @type {MouseEvent} */ { target }) {

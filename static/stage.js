@@ -56,7 +56,7 @@ export function followStageButtons() {
   // A link opens the class view, but only a press may fill the screen. A clicker has nothing but its keys.
   addEventListener("keydown", ({ key }) => {
     const isInWindow = window === window.top && !document.fullscreenElement;
-    if (key.startsWith("Page") && isInWindow && document.querySelector('[data-fullscreen="leave"]')) fillScreen(true);
+    if (key.startsWith("Page") && isInWindow && document.querySelector('.presenting, [data-fullscreen="leave"]')) fillScreen(true);
   }, true);
   // The browser keeps the Escape that ends its full screen, so a lesson would not hear of it.
   addEventListener("fullscreenchange", () => {

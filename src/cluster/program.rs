@@ -1,7 +1,7 @@
 //! What the compiled programs do. The picture never searches their text, which may have comments.
 
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Instr, Lexeme, Line, ProcId, Scanner};
+use lockscope_core::sim::{Instr, Lexeme, Line, Outcome, ProcId, Scanner};
 use lockscope_core::systems::{Condition, Op};
 
 /// The compiled lines of all tasks of a node.
@@ -71,3 +71,8 @@ pub(crate) fn spelled<T: AsRef<str>>(tokens: &[T]) -> String {
 
 /// A bracket after one of these words opens no call.
 const SPACED: [&str; 7] = ["where", "and", "or", "not", "fence", "values", "conflict"];
+
+/// Whether a program of this client tests for a rejection.
+pub(crate) fn handles_rejection(run: &Run, client: ProcId) -> bool {
+    lines(run, client).any(|line| matches!(line.instr, Instr::OnOutcome(Outcome::Rejected, ..)))
+}

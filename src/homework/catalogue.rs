@@ -1,12 +1,15 @@
 //! What a teacher can choose from on one site.
 
-use lockscope_lesson::{Lesson, LessonTask};
-use lockscope_problem::ProblemFile;
+use lockscope_lesson::{Lesson, LessonTask, Level};
+use lockscope_problem::{ProblemFile, count_lines};
 use serde::{Deserialize, Serialize};
 
 use crate::assignment::Item;
 use crate::strings;
 use crate::task::{Task, essence};
+
+/// The minutes to read a problem. Each line of its shortest solution adds one.
+const TO_READ_A_PROBLEM: usize = 5;
 
 /// The content of `lessons/homework.json`.
 #[derive(PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -26,6 +29,8 @@ pub struct Offer {
     pub title: String,
     /// What it asks.
     pub about: String,
+    /// Roughly how long it takes.
+    pub minutes: usize,
     /// The address of its page, from the site's folder.
     pub address: String,
     /// The problems that have its starter as a right solution, apart from numbers.
@@ -33,11 +38,12 @@ pub struct Offer {
 }
 
 impl Offer {
-    fn of(item: &Item, task: &Task) -> Offer {
+    fn of(item: &Item, task: &Task, minutes: usize) -> Offer {
         Offer {
             item: item.to_string(),
             title: task.title(),
             about: task.about().into(),
+            minutes,
             address: task.address(None),
             gives_away: Vec::new(),
         }
@@ -54,14 +60,22 @@ impl Catalogue {
                 let mut right = other.examples.iter().filter(|example| example.is_right);
                 other.problem.id != one.id && right.any(|right| shape(&right.programs) == starter)
             });
+            let right = file.examples.iter().filter(|example| example.is_right);
+            let lines = right.map(|right| count_lines(&right.programs));
+            let minutes = (TO_READ_A_PROBLEM + lines.min().unwrap_or(0)).next_multiple_of(5);
             Offer {
                 gives_away: solved.map(|other| other.problem.id.clone()).collect(),
-                ..Offer::of(&Item::Problem(one.id.clone()), &Task::Problem(one.clone().into()))
+                ..Offer::of(
+                    &Item::Problem(one.id.clone()),
+                    &Task::Problem(one.clone().into()),
+                    minutes,
+                )
             }
         };
         let exercise = |lesson: &Lesson, task: &LessonTask| {
             let item = Item::Exercise(lesson.id.clone(), lesson.edition, task.level);
-            Offer::of(&item, &Task::Exercise(lesson.clone().into(), task.level))
+            let minutes = if task.level == Level::Help { 5 } else { 10 };
+            Offer::of(&item, &Task::Exercise(lesson.clone().into(), task.level), minutes)
         };
         let exercises =
             lessons.iter().flat_map(|one| one.tasks.iter().map(move |task| exercise(one, task)));

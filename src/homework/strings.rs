@@ -25,7 +25,8 @@ pub const LOCAL_LINK: &str =
     "This link works only on your computer. Set the homework on a published site.";
 pub const PREVIEW: &str = "See it as a student";
 pub const GRADE_THIS: &str = "Grade this assignment";
-pub const SOLUTIONS_ARE_PUBLIC: &str = "The built-in solutions are public, and some problems start with the solution of another. For an exam, write a problem of your own.";
+pub const SOLUTIONS_ARE_PUBLIC: &str = "The built-in solutions are public, and some problems start with the solution of another. For an exam, ";
+pub const WRITE_YOUR_OWN: &str = "write a problem of your own";
 
 pub fn show_all(count: usize) -> String {
     format!("Choose from {}", tally(count as u32, "task"))
@@ -41,10 +42,13 @@ pub(crate) fn gives_away(giver: &str, solved: &str) -> String {
 
 pub const SET_APART: &str = "Students can copy it, so set them in different weeks.";
 
-pub fn ticked(count: usize) -> String {
+pub fn ticked(count: usize, minutes: usize) -> String {
     match count {
         0 => "Tick at least one task to get the link.".into(),
-        _ => format!("{} ticked. Each is worth one point.", tally(count as u32, "task")),
+        _ => format!(
+            "{} ticked. Each is worth one point. Allow roughly {minutes} min.",
+            tally(count as u32, "task")
+        ),
     }
 }
 

@@ -10,6 +10,7 @@ use lockscope_narrate::Tone;
 use lockscope_state::stage::Puzzle;
 use lockscope_state::strings;
 
+use crate::comparison::Comparison;
 use crate::free_caption::{FreeCaption, free_caption};
 use crate::last_action::last_action;
 use crate::mode::Mode;
@@ -42,8 +43,8 @@ fn only_rules_differ(notes: &[String]) -> bool {
 /// The words of this moment.
 pub fn words(play: &Play) -> Words {
     let state = &play.state;
-    if let Some(comparison) = play.comparison() {
-        let caption = comparison.caption();
+    if play.comparison().is_some() {
+        let caption = Comparison::caption();
         return Words { action: String::new(), caption, prompt: String::new(), is_written: true };
     }
     // A teacher's link to a stop must still show the teacher's words.
@@ -152,7 +153,8 @@ fn prompt(play: &Play) -> String {
     {
         return words;
     }
-    if play.next().is_some() || play.is_scenario_over() && play.reached_stop().is_some() {
+    let has_button = |stop: &Stop| !stop.button.is_empty() || play.is_scenario_over();
+    if play.next().is_some() || play.reached_stop().is_some_and(has_button) {
         return String::new();
     }
     if let Some(notice) = state.page.notice() {

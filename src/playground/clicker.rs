@@ -17,6 +17,7 @@ impl Play {
             _ if self.mode == Mode::Comparison => self.clone(),
             _ if matches!(self.next(), Some(Next::Comparison)) => self.in_mode(Mode::Comparison),
             _ if self.state.playback().playing => self.at_next_stop(),
+            _ if let Some(next) = self.with_asked_edit() => next,
             Some(act) => self.after(Action::Hand(act, now)),
             None if self.asks_for_shortest() => self
                 .after(Action::Stage(StageAction::Timing(TimingChange::Puzzle(Puzzle::GivenUp)))),
@@ -31,12 +32,36 @@ impl Play {
         if self.mode == Mode::Comparison {
             return self.in_mode(Mode::Story);
         }
-        self.at_earlier_stop().unwrap_or_else(|| {
+        self.at_earlier_stop().or_else(|| self.replayed_to_earlier_stop()).unwrap_or_else(|| {
             let undone = self.after(Action::Edit(EditAction::Undo)).playing(PlaybackAction::Pause);
             // A pause before a write takes effect later than the stop that asked for it.
             let is_at_stop = undone.reached_stop().is_some();
             undone.at_earlier_stop().filter(|_| !is_at_stop).unwrap_or(undone)
         })
+    }
+
+    /// Whether a clicker stands at the first stop, or has no way back to it.
+    pub fn has_nothing_to_take_back(&self) -> bool {
+        let is_first = self.place_of_stop().map_or_else(
+            || self.state.current.undo().past().is_empty() && self.at_earlier_stop().is_none(),
+            |place| place == 0,
+        );
+        self.mode != Mode::Comparison && is_first
+    }
+
+    /// The index in its scenario of the stop at which time stands.
+    fn place_of_stop(&self) -> Option<usize> {
+        let reached = self.reached_stop()?;
+        self.scenario()?.stops.iter().position(|stop| std::ptr::eq(stop, reached))
+    }
+
+    /// A link brings no presses to undo, so the scenario is played again.
+    fn replayed_to_earlier_stop(&self) -> Option<Play> {
+        let place = self.place_of_stop().filter(|_| self.state.current.undo().past().is_empty())?;
+        let start =
+            Play { has_checked: false, ..self.clone() }.in_scenario(self.scenario_name())?;
+        let first = if start.state.playback().playing { start.at_next_stop() } else { start };
+        Some((0..place.checked_sub(1)?).fold(first, |play, _| play.at_stop_after_press()))
     }
 
     fn at_earlier_stop(&self) -> Option<Play> {

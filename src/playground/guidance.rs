@@ -43,8 +43,8 @@ impl Play {
     }
 
     /// The comparison of the tabs, while it is on screen.
-    pub fn comparison(&self) -> Option<&Comparison> {
-        self.file.comparison.as_ref().filter(|_| self.mode == Mode::Comparison)
+    pub fn comparison(&self) -> Option<Comparison<'_>> {
+        self.file.comparison().filter(|_| self.mode == Mode::Comparison)
     }
 
     /// Whether the scenario asks for something that only the sequence diagram has.
@@ -141,6 +141,7 @@ impl Play {
             Some((stop, last)) => stop.press.is_empty() && std::ptr::eq(stop, last),
             None => {
                 let rests_at_rejection = !self.state.playback().playing
+                    && self.stop_ahead().is_none()
                     && self.tone() == Tone::Fenced
                     && self.asked_act().is_none();
                 self.open_question().is_some() || rests_at_rejection || self.has_played_past_end()
@@ -171,7 +172,7 @@ impl Play {
         match next_tab {
             _ if scenario.variant != tabs[scenario.tab].name => lesson,
             Some(tab) => Some(Next::Tab(tab, &tabs[tab].title)),
-            None if self.file.comparison.is_some() => Some(Next::Comparison),
+            None if self.file.comparison().is_some() => Some(Next::Comparison),
             None => lesson,
         }
     }

@@ -9,7 +9,7 @@
 //! | the scenarios | `lessons/playground.toml` |
 //! | what a scenario can say | `scenario_file.rs`, `stop_file.rs` |
 //! | how a play follows its scenario | `guidance.rs` |
-//! | the stop that compares the tabs | `comparison.rs`, `comparison_runs.rs` |
+//! | the stop that compares the tabs | `comparison.rs` |
 //! | what a clicker does | `clicker.rs` |
 //! | what the caption asks for | `caption.rs` |
 //! | the clients that a learner adds | `tab.rs` |
@@ -22,7 +22,6 @@ mod caption;
 mod check;
 mod clicker;
 mod comparison;
-mod comparison_runs;
 mod free_caption;
 mod guidance;
 mod guide;

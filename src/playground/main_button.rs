@@ -3,7 +3,7 @@
 use lockscope_cluster::{Act, Side, fix, short_name};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::Micros;
-use lockscope_narrate::name_in_sentence;
+use lockscope_narrate::{isolated, name_in_sentence};
 use lockscope_state::{Action, strings};
 
 use crate::guidance::Next;
@@ -25,6 +25,9 @@ impl Play {
                 Next::Lesson(lesson) => strings::next_slide(&lesson.title),
                 Next::Comparison | Next::Course => strings::playground::COMPARE.into(),
             });
+        }
+        if let Some(stop) = self.reached_stop().filter(|stop| !stop.button.is_empty()) {
+            return Some(isolated(&stop.button));
         }
         if let Some(act) = self.offered_act() {
             return Some(self.act_label(act));

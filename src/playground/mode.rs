@@ -9,7 +9,7 @@ pub enum Mode {
     StoryWithControls,
     /// Free play after the learner has chosen to leave the story.
     Unguided,
-    /// The stop after the first stories, which compares the tabs' outcome bands.
+    /// The stop after the first stories, which compares the tabs' locks.
     Comparison,
 }
 

@@ -17,12 +17,11 @@ use lockscope_state::stage::View;
 use lockscope_state::stage::progress::Progress;
 use lockscope_state::{Action, State, own_edits};
 
-use crate::comparison_runs::pause_before_write;
 use crate::free_caption::free_caption;
 use crate::guide::{Chance, end_of_round, first_moment, offered_chance};
 use crate::link;
 use crate::mode::Mode;
-use crate::scenario::{Playground, SWITCH, Stop};
+use crate::scenario::{ADD, Playground, SWITCH, Stop};
 use crate::simulated::Simulated;
 use crate::tab;
 
@@ -92,7 +91,7 @@ impl Play {
         let text = fix::edit(&state.show().run);
         let edit = SourceText { text, ..SourceText::default() };
         let state = state.with_defence(Defence { title: fix::TITLE.into(), edit });
-        let can_open = mode != Mode::Comparison || file.comparison.is_some();
+        let can_open = mode != Mode::Comparison || file.comparison().is_some();
         let mode = if can_open { mode } else { Mode::Story };
         let play = Play { state: Rc::new(state), mode, has_checked: false, file }.with_guidance();
         if is_linked { Some(play) } else { play.started() }
@@ -159,6 +158,9 @@ impl Play {
 
     /// The same, unless it has come up during the beats. *Skip* would turn into a pause under the learner's finger.
     pub(crate) fn early_chance(&self) -> Option<ProcId> {
+        if self.reached_stop().is_some() {
+            return None;
+        }
         let opening = self.scenario().filter(|_| self.stop_ahead().is_some());
         let since = self.state.show().time(self.chance()?.from);
         self.open_chance().filter(|_| opening.is_none_or(|scenario| since.0 <= scenario.from))
@@ -252,7 +254,12 @@ impl Play {
     /// In free play, a pause that no stop has asked for takes effect at once instead.
     fn scripted_pause(&self, act: Act) -> Option<RowFault> {
         let stop = self.stops().find(|stop| stop.act() == Some(act))?;
-        let fault = stop.pause_before_write()?;
+        // The learner would miss the stops before it.
+        let is_next = self
+            .reached_stop()
+            .or_else(|| self.stop_ahead())
+            .is_none_or(|next| next.event == stop.event);
+        let fault = stop.pause_before_write().filter(|_| is_next)?;
         let is_ahead = Some(fault.event(&self.state.show().run)?.0) > self.state.head().event;
         (is_ahead && (!self.is_free() || self.asked_act() == Some(act))).then_some(fault)
     }
@@ -419,7 +426,8 @@ impl Play {
         let run = &self.state.show().run;
         let mut edits = own_edits(self.state.lesson(), 0);
         let index = edits.len();
-        edits.push(pause_before_write(run, other.finished_pause()?)?);
+        let client = &run.names().node(run.names().of_kind(NodeKind::Client).next()?).id;
+        edits.push(format!("pause {client} before write#1 for {}", other.finished_pause()?));
         edits.extend(other.is_checking().then(|| fix::edit(run)));
         let mut next = Play { mode: Mode::Unguided, ..self.clone() };
         next.guide(GuideAction::EndPuzzle);
@@ -428,6 +436,14 @@ impl Play {
             next.state = next.reduced(Action::Stage(StageAction::Tab(tab))).into();
         }
         Some(next.with_guidance())
+    }
+
+    /// Adds the edit that the stop asks for, if it does, and lets time run.
+    pub(crate) fn with_asked_edit(&self) -> Option<Play> {
+        let edit = self.reached_stop()?.press.strip_prefix(ADD)?;
+        let edits = [self.state.edits(), &[edit.into()]].concat();
+        let next = self.with_run(self.state.variant(), edits, self.state.head().at);
+        Some(next.playing(PlaybackAction::Play))
     }
 
     fn with_variant(&self, variant: Variant, edits: Vec<String>, at: Micros) -> Play {
@@ -497,6 +513,9 @@ impl Play {
     /// Goes to a stop's event, which need not be the last one of its instant.
     pub(crate) fn at_stop(&self, stop: &Stop) -> Play {
         let before = stop.at(&self.state).since(Micros(1));
+        if before == Micros::ZERO {
+            return self.playing(PlaybackAction::Pause).playing(PlaybackAction::Seek(Micros(1)));
+        }
         let playing = self.playing(PlaybackAction::Seek(before)).playing(PlaybackAction::Play);
         playing.playing(PlaybackAction::Arrived(stop.event))
     }

@@ -10,10 +10,11 @@ use lockscope_state::State;
 use lockscope_state::stage::Leg;
 use serde::{Deserialize, Serialize};
 
-use crate::comparison::Comparison;
-
 /// The press on *Reject stale writes*.
 pub(crate) const SWITCH: &str = "switch";
+
+/// The start of a press that adds an edit.
+pub(crate) const ADD: &str = "add ";
 
 /// The content of a playground's file.
 #[derive(Debug)]
@@ -21,8 +22,6 @@ pub struct Playground {
     /// Each of its variants is a tab.
     pub lesson: Lesson,
     pub(crate) scenarios: Vec<Scenario>,
-    /// The stop that follows the tabs' first stories, if they can be compared.
-    pub(crate) comparison: Option<Comparison>,
 }
 
 /// A run, and the presses that it asks for.
@@ -50,6 +49,9 @@ pub(crate) struct Scenario {
     /// Whether the pictures leave out commands, and tokens until the storage compares them.
     #[serde(default)]
     pub is_plain: bool,
+    /// Its column of the table that compares the tabs: each row's heading, and its cell.
+    #[serde(default)]
+    pub facts: Vec<[String; 2]>,
     pub stops: Vec<Stop>,
 }
 
@@ -68,8 +70,11 @@ pub(crate) struct Stop {
     pub title: String,
     pub text: String,
     pub ask: String,
-    /// The text of an [`Act`], [`SWITCH`], or nothing.
+    /// The text of an [`Act`], [`SWITCH`], an edit after [`ADD`], or nothing.
     pub press: String,
+    /// The words on the main button, unless it has the usual ones.
+    #[serde(default)]
+    pub button: String,
     /// If the press is a pause that waits for the client's next write: the number of that message.
     pub before_write: Option<u32>,
     /// The captions on the way here.
@@ -93,22 +98,20 @@ pub(crate) struct ScenarioBeat {
 struct Packed {
     #[serde(default)]
     scenarios: Vec<Scenario>,
-    comparison: Option<Comparison>,
 }
 
 impl Playground {
-    /// The JSON that the page fetches: a packed lesson with two more keys.
+    /// The JSON that the page fetches: a packed lesson with one more key.
     pub fn pack(&self) -> String {
         let mut packed = serde_json::json!(self.lesson);
         packed["scenarios"] = serde_json::json!(self.scenarios);
-        packed["comparison"] = serde_json::json!(self.comparison);
         packed.to_string()
     }
 
     /// Reads what [`Playground::pack`] has written.
     pub fn unpack(text: &str) -> Option<Playground> {
-        let Packed { scenarios, comparison } = serde_json::from_str(text).ok()?;
-        Some(Playground { lesson: lesson::unpack_without_terms(text).ok()?, scenarios, comparison })
+        let Packed { scenarios } = serde_json::from_str(text).ok()?;
+        Some(Playground { lesson: lesson::unpack_without_terms(text).ok()?, scenarios })
     }
 
     /// The name and the title of each scenario of a tab.
@@ -164,8 +167,8 @@ impl Stop {
         self.before_write.map(|write| RowFault::PauseBeforeCall(MsgId(write)))
     }
 
-    /// Its time, given the state of its run.
+    /// Its time, given the state of its run. The playhead at time 0 stands before all events.
     pub fn at(&self, state: &State) -> Micros {
-        state.show().time(self.event)
+        state.show().time(self.event).max(Micros(1))
     }
 }

@@ -42,13 +42,14 @@ struct WrittenScenario {
     find_shortest: bool,
     plain: bool,
     then: Option<String>,
+    facts: Vec<[String; 2]>,
     stops: Vec<Spanned<WrittenStop>>,
 }
 
 impl Playground {
     /// A playground whose tabs have no scenarios yet.
     pub fn of(lesson: Lesson) -> Playground {
-        Playground { lesson, scenarios: Vec::new(), comparison: None }
+        Playground { lesson, scenarios: Vec::new() }
     }
 
     /// Adds the scenarios in a file's text, each after those of its tab. Returns warnings.
@@ -202,14 +203,7 @@ impl WrittenScenario {
             Some(name) => {
                 return Err(format!("found the name `{name}`, expected a-z, 0-9 and `-`"));
             }
-            None if self.edits.is_empty() && self.joins.is_empty() && self.starts.is_empty() => {
-                tab_name.clone()
-            }
-            None => {
-                return Err(
-                    "`edits`, `joins` and `starts` change the tab's run; expected a `name`".into(),
-                );
-            }
+            None => tab_name.clone(),
         };
         if file.scenario(&variant).is_some() {
             return Err("expected a `name` that no other scenario of its tab has".into());
@@ -225,6 +219,7 @@ impl WrittenScenario {
             needs_diagram: self.diagram,
             is_puzzle: self.find_shortest,
             is_plain: self.plain,
+            facts: self.facts.clone(),
             ..Scenario::default()
         })
     }
@@ -251,14 +246,13 @@ fn start(
         place: text.map_or(place.span(), Spanned::span),
         why: why.into(),
     };
-    let mut lesson =
-        tab::lesson_of(file, scenario.tab).ok_or_else(|| at(None, "its tab is missing"))?;
     let is_no_time = |time: &&Spanned<String>| Micros::parse(time.get_ref()).is_none();
     let times = || starts.values().chain(joins);
-    lesson.variants[0] = tab::of_scenario(&lesson, scenario).ok_or_else(|| {
+    let variant = tab::of_scenario(file, scenario).ok_or_else(|| {
         let why = "`starts` or `joins` is wrong; expected the tab's clients, times such as \"1s\", and at most five clients in all";
         at(times().find(is_no_time).or(times().next()), why)
     })?;
+    let lesson = file.with_only(vec![variant]);
     let own = own_edits(&lesson, 0);
     Playing::new(lesson, own).map_err(|why| {
         let edit = edits.iter().find(|edit| why.contains(&format!("`{edit}`")));

@@ -26,13 +26,13 @@ pub struct Simulated {
 impl Simulated {
     /// A tab's first scenario. `None` if the tab's system has not loaded.
     pub fn of_tab(file: &Rc<Playground>, tab: usize) -> Option<Simulated> {
-        let state = open(tab::lesson_of(&file.lesson, tab)?, &Destination::default())?;
+        let state = open(tab::lesson_of(file, tab)?, &Destination::default())?;
         Some(Simulated { state, file: file.clone(), mode: Mode::Story, is_linked: false })
     }
 
     /// Simulates the run that a link describes. `None` if it cannot be opened.
     pub fn of_link(file: &Rc<Playground>, linked: &Linked) -> Option<Simulated> {
-        let mut lesson = tab::lesson_of(&file.lesson, linked.tab(&file.lesson))?;
+        let mut lesson = tab::lesson_of(file, linked.tab(&file.lesson))?;
         let name = linked.place.variant.as_ref().filter(|name| **name != lesson.variants[0].name);
         if let Some(variant) = name.and_then(|name| tab::named(file, &lesson, name)) {
             lesson.variants.push(variant);

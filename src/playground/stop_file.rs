@@ -7,14 +7,14 @@ use std::rc::Rc;
 use lockscope_cluster::{Act, Moment, RowFault, Side, fix, hand, message_named};
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros, MsgId, ProcId};
+use lockscope_core::sim::{Event, EventId, Micros, MsgId, ProcId};
 use lockscope_lesson::{Assertion, Lesson, SourceText, Variant, anchor};
 use lockscope_state::current_run::shown_run::simulated;
 use serde::Deserialize;
 use toml::Spanned;
 
 use crate::beat_subjects::{is_call, nodes_of_beat};
-use crate::scenario::{SWITCH, ScenarioBeat, Stop};
+use crate::scenario::{ADD, SWITCH, ScenarioBeat, Stop};
 
 /// The end of a press such as `pause client-a before write`.
 const BEFORE_WRITE: &str = " before write";
@@ -41,6 +41,7 @@ pub struct WrittenStop {
     text: String,
     ask: String,
     press: Option<Spanned<String>>,
+    button: String,
     expect: Vec<Spanned<String>>,
     beats: Vec<Spanned<WrittenBeat>>,
 }
@@ -179,6 +180,7 @@ impl Playing {
             text,
             ask,
             press: String::new(),
+            button: written.button.clone(),
             before_write: None,
             beats,
         };
@@ -216,6 +218,18 @@ impl Playing {
             self.edits.push(fix::edit(&self.run));
             (self.run, self.moment) = (simulate(&self.lesson, &self.edits)?, Moment::default());
             stop.press = SWITCH.into();
+            return Ok(());
+        }
+        if let Some(edit) = words.strip_prefix(ADD) {
+            self.edits.push(edit.into());
+            let before = std::mem::replace(&mut self.run, simulate(&self.lesson, &self.edits)?);
+            let past = ..self.moment.count();
+            let is_same =
+                |(old, new): (&Event<_>, &Event<_>)| (old.at, old.node) == (new.at, new.node);
+            if !before.record.events[past].iter().zip(&self.run.record.events).all(is_same) {
+                return Err(format!("the edit `{edit}` changes the run before this stop"));
+            }
+            stop.press = words.into();
             return Ok(());
         }
         let pause = words.strip_suffix(BEFORE_WRITE).filter(|_| words.starts_with("pause "));
@@ -275,7 +289,7 @@ impl Playing {
             "clock" => Act::JumpClock,
             _ => {
                 return Err(format!(
-                    "found the press `{words}`, expected `switch`, `hold`, `deliver`, `heal`, a message after `lose`, or a node \
+                    "found the press `{words}`, expected `switch`, `hold`, `deliver`, `heal`, an edit after `add`, a message after `lose`, or a node \
                      after `pause`, `wake`, `crash`, `restart`, `clock` or `partition`"
                 ));
             }

@@ -38,9 +38,13 @@ pub fn joins(name: &str) -> impl Iterator<Item = &str> {
     name.split(JOINS).skip(1)
 }
 
-/// The file as a lesson with only this tab's variant.
-pub fn lesson_of(file: &Lesson, tab: usize) -> Option<Lesson> {
-    Some(file.with_only(vec![file.variants.get(tab)?.clone()]))
+/// The file as a lesson with only the variant of this tab's first story.
+pub fn lesson_of(file: &Playground, tab: usize) -> Option<Lesson> {
+    let variant = match file.first_story(tab) {
+        Some(story) => of_scenario(&file.lesson, story)?,
+        None => file.lesson.variants.get(tab)?.clone(),
+    };
+    Some(file.lesson.with_only(vec![variant]))
 }
 
 /// A variant with one more client, which starts at this time. The clients' programs repeat in
@@ -71,8 +75,9 @@ fn with_clients<'s>(
     starts.try_fold(variant, |variant, start| with_client(lesson, &variant, Micros::parse(start)?))
 }
 
-/// The variant of one of this tab's scenarios.
-pub fn of_scenario(lesson: &Lesson, scenario: &Scenario) -> Option<Variant> {
+/// A scenario's variant. It builds on its tab's in the file, and not on the first story's.
+pub fn of_scenario(file: &Lesson, scenario: &Scenario) -> Option<Variant> {
+    let lesson = &file.with_only(vec![file.variants.get(scenario.tab)?.clone()]);
     let starts = scenario.joins.iter().map(String::as_str);
     let mut variant = with_clients(lesson, lesson.variants[0].clone(), starts)?;
     for [id, start] in &scenario.starts {
@@ -89,7 +94,7 @@ pub fn of_scenario(lesson: &Lesson, scenario: &Scenario) -> Option<Variant> {
 pub fn named(file: &Playground, lesson: &Lesson, name: &str) -> Option<Variant> {
     let first = match without_joins(name) {
         own if own == lesson.variants[0].name => lesson.variants[0].clone(),
-        scenario => of_scenario(lesson, file.scenario(scenario)?)?,
+        scenario => of_scenario(&file.lesson, file.scenario(scenario)?)?,
     };
     with_clients(lesson, first, joins(name))
 }

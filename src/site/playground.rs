@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockscope_lesson::{FileKind, Lesson, Variant, has_only_scenarios};
+use lockscope_lesson::{FileKind, Lesson, has_only_scenarios};
 use lockscope_playground::{Mode, Play, Playground, check};
 
 use super::files::Files;
@@ -132,8 +132,13 @@ pub fn runs_of_scenarios(text: &str, built_in: &Folder) -> Result<(Lesson, Vec<S
 pub fn add_runs_of_scenarios(tabs: &mut Lesson, text: &str) -> Option<String> {
     let mut playground = Playground::of(tabs.clone());
     if let Ok((runs, _)) = playground.runs_of_scenarios(text) {
-        let named = |run: &Variant| playground.lesson.variant(&run.name).is_none();
-        tabs.variants.extend(runs.variants.into_iter().filter(named));
+        for mut run in runs.variants {
+            // The tab has the name of its unnamed scenario.
+            if playground.lesson.variant(&run.name).is_some() {
+                run.name.push('.');
+            }
+            tabs.variants.push(run);
+        }
     }
     playground.add_scenarios(text).err()
 }
@@ -196,7 +201,6 @@ pub fn add(
     };
     let Some(mut file) = file else { return Ok(None) };
     file.link_lessons(lessons);
-    file.compare_tabs();
     let file = Rc::new(file);
     add_earlier(folder, built_in, file.lesson.edition, files)?;
     Ok(Play::open(&file, 0, Mode::Story)

@@ -3,8 +3,9 @@
 use super::files::{Files, content_hash};
 
 /// The modules of `static/` that other scripts import.
-pub const MODULES: [&str; 11] = [
+pub const MODULES: [&str; 12] = [
     "site.js",
+    "class-plan.js",
     "loader.js",
     "panic.js",
     "frame.js",

@@ -30,10 +30,9 @@ const NOT_FOUND_PARTS: [&str; 5] =
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     name_layouts(files);
-    // The timing diagram, the articles and the playground need the outcome band's rules. The first
-    // lesson does not, so they go into those three sheets instead of `style.css`.
+    // The timing diagram and the articles need the outcome band's rules. The first lesson does not,
+    // so they go into those two sheets instead of `style.css`.
     if let Some(band) = files.remove("style/band.css") {
-        files.insert("style/playground/band.css".into(), band.clone());
         files.insert("style/workbench/band.css".into(), band.clone());
         files.insert("style/article/band.css".into(), band);
     }

@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { accessible } from "./axe.mjs";
 import { RACE, button, dialog, openLesson, sideways, stage, step } from "./lesson_page.mjs";
 import { focusIs, go, page, running, sample, shot } from "./lib.mjs";
-import { openLive } from "./playground.mjs";
+import { STORIES, live, offers, openLive } from "./playground.mjs";
 import { painted } from "./rest.mjs";
 import { flaws, smallLabels } from "./stage_flaws.mjs";
 import { LESSON_IDS, TODAY, eachSlide, nextSlide, openToday, reaches, slide } from "./story.mjs";
@@ -145,6 +146,74 @@ test("a remote control goes through the class path in full screen, and stops at 
   await tab.getByText("More on this lesson").click();
   await shareMore(tab);
   await dialog(tab).getByRole("link", { name: /^Hand-out/ }).waitFor();
+}));
+
+/** Presses Page Down through the presented lesson, and past its summary. Returns the questions that had a vote. */
+async function clickThroughLesson(tab, id) {
+  await tab.waitForURL(new RegExp(`${id}.*present=1`));
+  await tab.locator(".present").waitFor();
+  await tab.locator("#lesson:not([data-slide='story.end'])").waitFor();
+  const votes = [];
+  await eachSlide(tab, async () => {
+    if (await tab.locator("#hands-0").count()) votes.push(await tab.locator("#predict").innerText());
+  });
+  for (let presses = 0; presses < 2; presses += 1) await tab.keyboard.press("PageDown");
+  return votes;
+}
+
+/** For each lesson of a plan: how the plan names each of its votes, and words of that question. */
+const VOTES = {
+  "lease-expiration": [[/why the storage accepts/, /Why did the storage still accept/], [/a longer TTL/, /60-second TTL/]],
+  "fencing-tokens": [[/token was not enough|accepted an old token/, /accept A’s 41/], [/random IDs/, /random ID/]],
+  redlock: [[/a tie/, /Two nodes have said OK to A, and two to B/], [/a server that restarts/, /after its restart/]],
+};
+
+for (const title of ["Ten minutes in class", "Fifty minutes in class"]) {
+  test(`Page Down alone gives “${title}”, with each vote that the plan names`, page(async ({ open }) => {
+    const tab = await openToday(open, "#/teachers", PROJECTOR);
+    const plan = tab.locator(".class-plans section", { hasText: title });
+    const lessons = await plan.locator("[data-lesson]").evaluateAll((steps) => steps.map((one) => [one.dataset.lesson, one.textContent]));
+    const planSlide = tab.locator(".plan-slide:visible");
+    await plan.locator("[data-route] a").first().click();
+    if (title.startsWith("Fifty")) {
+      await tab.locator(".presenting").waitFor();
+      await live(tab);
+      for (const label of [...Object.values(STORIES).flat(), "Next: the course"]) {
+        await offers(tab, label);
+        await tab.keyboard.press("PageDown");
+      }
+      await planSlide.getByText(/^Liveness/).waitFor();
+      await shot(tab, "plan-slide");
+      await accessible(tab);
+      await tab.keyboard.press("PageUp");
+      await offers(tab, "Next: the course");
+      await tab.keyboard.press("PageDown");
+      await planSlide.waitFor();
+      await tab.keyboard.press("PageDown");
+    }
+    for (const [id, words] of lessons) {
+      const votes = await clickThroughLesson(tab, id);
+      assert.equal(votes.length, VOTES[id].length, id);
+      for (const [index, [named, asked]] of VOTES[id].entries()) {
+        assert.match(words, named);
+        assert.match(votes[index].replaceAll("\u00a0", " "), asked);
+      }
+    }
+    if (title.startsWith("Ten")) return assert.equal(await slide(tab), "story.end");
+    await planSlide.getByText("The problem “A pause”").waitFor();
+    await tab.keyboard.press("PageUp");
+    await tab.locator("#lesson[data-slide='story.end']").waitFor();
+    assert.match(await tab.title(), /Redlock/);
+  }));
+}
+
+test("the browser's Back out of a plan leaves Present", page(async ({ open }) => {
+  const tab = await openToday(open, "#/teachers", PROJECTOR);
+  await tab.getByRole("link", { name: "Three locks, broken and repaired" }).click();
+  await tab.locator(".presenting").waitFor();
+  await live(tab);
+  await tab.goBack();
+  await tab.getByRole("heading", { name: "For teachers" }).waitFor();
 }));
 
 test("the next lesson stays in full screen, and so does the way back", page(async ({ open }) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { page } from "./lib.mjs";
-import { WINDOW, button, openLive, playground, says } from "./playground.mjs";
+import { WINDOW, button, openLive, playTo, playground } from "./playground.mjs";
 
 const rows = (tab) => tab.getByRole("list", { name: "Rows of the sequence diagram" }).getByRole("listitem").allTextContents();
 const folds = (tab) => tab.getByRole("button", { name: /^[A-C]: (acquire|notified) gives/ });
@@ -37,22 +37,18 @@ test("a screen reader gets the recipe's calls and replies, and Step says each", 
 test("a stop fits with its operations folded, and a fold opens by keyboard", page(async ({ open }) => {
   const tab = await openLive(open, { viewport: { width: 1366, height: 650 } });
   await button(tab, "ZooKeeper").click();
-  await says(tab, "A is first in line");
-  await button(tab, "Pause A").click();
-  await says(tab, "Now wake A");
-  await button(tab, "Wake A").click();
-  await says(tab, "$20 is gone");
+  await playTo(tab, "ZooKeeper", "Reject");
   assert.equal(await scrollTop(tab), 0);
   const names = await folds(tab).evaluateAll((all) => all.map((fold) => fold.ariaLabel));
   assert.ok(names.length >= 4, names.join());
   assert.equal(new Set(names).size, names.length, "each fold has a name of its own");
   await accessible(tab);
 
-  assert.equal((await rows(tab))[0], "A: acquire gives lock-0, holds the lock");
+  assert.equal((await rows(tab))[1], "A: acquire gives lock-0, holds the lock");
   for (let opened = 0; opened < 3; opened += 1) await folds(tab).first().press("Enter");
   await tab.getByText("Newer rows").waitFor();
   assert.equal(await folds(tab).count(), names.length - 3);
-  assert.equal((await rows(tab))[0], "A: create ephemeral sequential gives lock-0");
+  assert.equal((await rows(tab))[1], "A: create ephemeral sequential gives lock-0");
 
   // The newest rows come back when the focus leaves the diagram.
   await button(tab, "Step forward").focus();
@@ -75,6 +71,7 @@ test("no row of one tab ever stands under the heads of another", page(async ({ o
     new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true });
   });
   await button(tab, "Redlock").click();
-  await tab.locator(".picture text", { hasText: "5 of 5" }).first().waitFor();
+  await playTo(tab, "Redlock", "Pause");
+  await tab.locator(".picture text", { hasText: "3 of 5" }).first().waitFor();
   assert.equal(await tab.evaluate(() => globalThis.wasMixed), false);
 }));

@@ -2,23 +2,19 @@
 
 import { test } from "node:test";
 import { button } from "./lesson_page.mjs";
-import { hurried, page } from "./lib.mjs";
+import { page } from "./lib.mjs";
+import { playTo, says } from "./playground.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { openToday } from "./story.mjs";
 
 test("a client that pauses loses money, until the storage rejects its stale write", { concurrency: true }, async (t) => {
   await Promise.all(["Lease", "ZooKeeper", "Redlock"].map((name) => t.test(name, page(async ({ open }) => {
     const tab = await openToday(open, "", { reducedMotion: "reduce" });
-    const says = (hasText) => hurried(tab, () => tab.locator("#playground [aria-live] p:visible", { hasText }).waitFor());
     await tab.locator("#playground:not(:has([data-still]))").waitFor();
     await button(tab, name).click();
-    await says("Now pause A");
-    await button(tab, "Pause A").click();
-    await says("Now wake A");
-    await button(tab, "Wake A").click();
-    await says("$20 is gone");
-    await button(tab, "Reject stale writes").click();
-    await says("stale write is rejected");
+    const claims = { "Reject stale writes": "$20 is gone", "Let A try again": "stale write is rejected" };
+    await playTo(tab, name, "Next", (label) => claims[label] && says(tab, claims[label]));
+    await says(tab, "$130");
   }))));
 });
 

@@ -122,7 +122,7 @@ test("a lesson that has left the lists still shows to a reader who has finished 
 test("who has played the first story enters the first lesson after its race, and can go back", page(async ({ open }) => {
   const tab = await open("", { url });
   await tab.locator(".play:not([data-still])").waitFor();
-  for (const press of ["Pause client A", "Wake client A", "Reject stale writes", "Next: ZooKeeper"]) {
+  for (const press of ["Pause client A", "Wake client A", "Reject stale writes", "Let A try again", "Next: ZooKeeper"]) {
     const button = tab.locator("#main:not([aria-disabled])", { hasText: press });
     await button.or(tab.locator(".skip")).first().waitFor();
     await tab.evaluate(() => document.querySelector(".skip")?.click());
@@ -170,7 +170,7 @@ test("the teachers' view opens on two plans, whose minutes add up and whose link
     [...plan.querySelectorAll("span")].reduce((sum, time) => sum + parseInt(time.textContent), 0)
   )));
   assert.deepEqual(minutes, [10, 50]);
-  await link(tab, "The homework link").click();
+  await link(tab, "The homework").click();
   for (const task of [/Lease expiration/, /Fencing tokens/, /A pause/]) await link(tab, task).first().waitFor();
   await tab.goBack();
   await link(tab, "Open the script").click();

@@ -10,7 +10,7 @@ import { test } from "node:test";
 import { brokenPromises, hiddenTexts } from "./frame_flaws.mjs";
 import { CORE } from "./lesson_page.mjs";
 import { ALL_CASES, DIST, go, page, sample, seeds, shot } from "./lib.mjs";
-import { button, live } from "./playground.mjs";
+import { STORIES, button, live } from "./playground.mjs";
 import { painted } from "./rest.mjs";
 import { flaws, smallLabels } from "./stage_flaws.mjs";
 import { CASE_IDS, LESSON_IDS, TODAY, eachSlide, storyAddress } from "./story.mjs";
@@ -89,11 +89,11 @@ async function guidedRounds(view, look, tabs, prepare = () => {}) {
     await live(view);
     await prepare();
     await toNextStop(view, button(view, name));
-    for (const stop of ["pause", "wake", "harm", "rejection"]) {
-      if (stop !== "pause") await toNextStop(view, view.locator("#main"));
-      await look(`${name}, ${stop}`);
+    for (const [index, label] of STORIES[name].entries()) {
+      if (index > 0) await toNextStop(view, view.locator("#main"));
+      await look(`${name}, before “${label}”`);
     }
-    await view.locator(".caption").getByText("stale write is rejected").waitFor();
+    await view.locator(".caption").getByText("$130").waitFor();
   }
 }
 
@@ -102,7 +102,7 @@ for (const [index, size] of SIZES.entries()) {
   at(size, "each kind of page", async ({ view, look }) => {
     await guidedRounds(view, look, shareOf(TABS));
     assert.equal(await view.locator(".has-both").count(), size.layout === "wide" ? 1 : 0);
-    await view.goto(`${TODAY.url}index.html?compare#/play?edition=6&run=redlock&part=compare`);
+    await view.goto(`${TODAY.url}index.html?compare#/play?edition=7&run=redlock&part=compare`);
     await view.locator(".comparison").waitFor();
     await look("the comparison");
     for (const address of shareOf(STAGES)) {

@@ -26,6 +26,29 @@ export async function says(tab, words) {
   await settled(tab);
 }
 
+/** Waits for the stop at which the main button has this label. */
+export async function offers(tab, label) {
+  await hurried(tab, () => playground(tab).locator(".play:not([data-playing]) .main-button", { hasText: label }).waitFor());
+  await settled(tab);
+}
+
+/** The main button's label at each stop of each first story. */
+export const STORIES = {
+  Lease: ["Pause client A", "Wake client A", "Reject stale writes", "Let A try again", "Next: ZooKeeper"],
+  ZooKeeper: ["Crash a server", "Let B ask", "Let C ask", "Pause client A", "Wake client A", "Reject stale writes", "Let A try again", "Next: Redlock"],
+  Redlock: ["Crash a server", "Go on", "Pause A for too long", "Reject stale writes", "Let A try again", "Next: Compare the locks"],
+};
+
+/** Presses the main button through a first story, up to the stop whose button begins with `last`. */
+export async function playTo(tab, name, last, look = () => {}) {
+  for (const label of STORIES[name]) {
+    await offers(tab, label);
+    await look(label);
+    if (label.startsWith(last)) return;
+    await mainButton(tab).click();
+  }
+}
+
 export async function loseMoney(tab) {
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { below, page, shot } from "./lib.mjs";
-import { WINDOW, boxes, button, chooseScenario, fix, hasFocus, live, loseMoney, mainButton, openLive, playground, says } from "./playground.mjs";
+import { STORIES, WINDOW, boxes, button, chooseScenario, fix, hasFocus, live, loseMoney, mainButton, openLive, playTo, playground, says } from "./playground.mjs";
 import { framesRequested } from "./rest.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -13,22 +13,24 @@ const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const hash = (tab) => playground(tab).locator(".stage").getAttribute("data-run-hash");
 const diagram = (tab) => playground(tab).locator(".diagram-pane");
 
-test("two presses lose money and one more saves it, and nothing moves meanwhile", { concurrency: true }, async (t) => {
+test("each story loses money and gets it back, and nothing moves meanwhile", { concurrency: true }, async (t) => {
   const tabs = { Lease: WINDOW, ZooKeeper: PHONE, Redlock: { ...WINDOW, reducedMotion: "reduce", colorScheme: "dark" } };
   await Promise.all(Object.entries(tabs).map(([name, options]) => t.test(name, page(async ({ open }) => {
     const tab = await openLive(open, options);
     await button(tab, name).click();
-    await says(tab, "Now pause A");
-    const places = await boxes(tab);
+    let places;
+    await playTo(tab, name, "Next", async (label) => {
+      places ??= await boxes(tab);
+      assert.deepEqual(await boxes(tab), places, label);
+      if (label !== "Reject stale writes") return;
+      await says(tab, "$20 is gone");
+      await shot(tab, `playground-${name}`);
+      assert.equal(await framesRequested(tab), 0);
+      await accessible(tab);
+    });
     assert.ok(places.every((place) => place.bottom <= tab.viewportSize().height), "the main button is on the first screen");
-    await loseMoney(tab);
-    await shot(tab, `playground-${name}`);
-    assert.equal(await framesRequested(tab), 0);
-    await accessible(tab);
-    await mainButton(tab).click();
-    await says(tab, "stale write is rejected");
     assert.ok(await fix(tab).isChecked());
-    assert.deepEqual(await boxes(tab), places);
+    assert.match(await tab.locator(".cluster").innerText(), /\$130.*B wrote.*A wrote/s);
   }))));
 });
 
@@ -43,21 +45,17 @@ test("the first screen has at most 14 controls", page(async ({ open }) => {
   assert.ok(controls.includes("Pause client A") && controls.length <= 14, controls.join(" | "));
 }));
 
-test("the main button leads through the three stories, whose last stops show all rows, to their comparison and the course", page(async ({ open }) => {
-  const tab = await openLive(open, LAPTOP);
-  for (const next of ["Next: ZooKeeper", "Next: Redlock", "Next: Compare the locks"]) {
-    for (const stop of ["Now pause A", "Now wake A", "$20 is gone"]) {
-      await says(tab, stop);
-      await mainButton(tab).click();
-    }
-    await says(tab, "stale write is rejected");
-    assert.equal(await mainButton(tab).innerText(), next);
-    assert.equal(await diagram(tab).locator(".stage-scroll").evaluate((rows) => rows.scrollTop), 0);
-    assert.equal(await diagram(tab).getByText(/earlier row/).count(), 0);
+test("the main button leads through the three stories, to their comparison and the course", page(async ({ open }) => {
+  const tab = await openLive(open, { ...LAPTOP, reducedMotion: "reduce" });
+  for (const name of Object.keys(STORIES)) {
+    await playTo(tab, name, "Next");
+    await says(tab, "$130");
+    const lastStep = await playground(tab).locator(".algorithm li").last().boundingBox();
+    assert.ok(lastStep.y + lastStep.height <= LAPTOP.viewport.height, `${name}: the retry is among the steps in sight`);
     await mainButton(tab).click();
   }
-  await says(tab, "every lock fails");
-  assert.equal(await playground(tab).locator(".outcome-band").count(), 6);
+  await says(tab, "Each of these locks can fail");
+  assert.deepEqual(await playground(tab).getByRole("columnheader").allInnerTexts(), Object.keys(STORIES));
   await accessible(tab);
   await shot(tab, "playground-comparison");
   await mainButton(tab).click();
@@ -70,7 +68,7 @@ test("in free play, one press tries the same pause on another lock", page(async 
   await loseMoney(tab);
   await button(tab, "Play freely").click();
   await button(tab, "Try this pause on Redlock").click();
-  await says(tab, /You paused A for 13\.\d+\ss\. B’s \$20 is gone/);
+  await says(tab, /You paused A for 13\.\d+\ss\. .’s \$\d0 is gone/);
   assert.equal(await button(tab, "Redlock").getAttribute("aria-pressed"), "true");
 }));
 
@@ -113,7 +111,7 @@ test("each scenario takes a few presses", { concurrency: true }, async (t) => {
 test("a partition cuts off the holder and a server, survives a reload and Back, and one press heals it", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
   await button(tab, "ZooKeeper").click();
-  await says(tab, "A is first in line");
+  await playTo(tab, "ZooKeeper", "Pause");
   for (const press of ["Play freely", "Partition"]) await button(tab, press).click();
   await tab.keyboard.press("Escape");
   assert.ok(await hasFocus(button(tab, "Partition")));
@@ -201,7 +199,7 @@ test("the browser's Back returns to the previous scenario and tab", page(async (
   const tab = await openLive(open, WINDOW);
   await says(tab, "This lock is a lease");
   await button(tab, "ZooKeeper").click();
-  await says(tab, "A is first in line");
+  await says(tab, "Three servers keep one queue");
   await chooseScenario(tab, "A waiter crashes");
   await says(tab, "C watches B’s znode");
   await tab.goBack();
@@ -231,7 +229,7 @@ test("the keyboard plays the guided round", page(async ({ open }) => {
 test("the main button skips the beats, and a late key does not do the stop's press", page(async ({ open }) => {
   const tab = await openLive(open, WINDOW);
   await button(tab, "Present").click();
-  await button(tab, "ZooKeeper").click();
+  await mainButton(tab).click();
   await button(tab, "Skip").waitFor();
   const before = await hash(tab);
   await tab.evaluate(async () => {
@@ -241,14 +239,14 @@ test("the main button skips the beats, and a late key does not do the stop's pre
       dispatchEvent(new Event("flush"));
     }
   });
-  await says(tab, "Now pause A");
+  await says(tab, "Now wake A");
   assert.equal(await hash(tab), before);
 }));
 
 test("a link opens the same moment, with its pause unfinished", page(async ({ open }) => {
   const tab = await openLive(open, { permissions: ["clipboard-read", "clipboard-write"] });
-  await button(tab, "Redlock").click();
-  await says(tab, "Now pause A");
+  await button(tab, "ZooKeeper").click();
+  await playTo(tab, "ZooKeeper", "Pause");
   await button(tab, "Pause A").click();
   await says(tab, "Now wake A");
   await button(tab, "Share").click();

@@ -1,4 +1,4 @@
-// Films the README's picture: the start page's first story, from the pause to the rejected write. It needs ImageMagick.
+// Films the README's picture: the start page's first story, from the pause to the retry. It needs ImageMagick.
 //
 //     cargo xtask build && node tests/browser/readme_picture.mjs
 
@@ -14,7 +14,7 @@ const FRAME_MS = 80;
 const SPEED = 1.5;
 const MOST_FRAMES = 120;
 /** The caption at each stop of the story, and how many milliseconds the film rests there. */
-const STOPS = [["Now pause A", 2000], ["Now wake A", 2500], ["$20 is gone", 3000], ["stale write is rejected", 4500]];
+const STOPS = [["Now pause A", 2000], ["Now wake A", 2500], ["$20 is gone", 3000], ["stale write is rejected", 3500], ["have arrived: $130", 4000]];
 
 const [server, browser] = [await serveDist({ site: DIST }), await launch()];
 const tab = await browser.newPage({ viewport: { width: 1000, height: 640 }, serviceWorkers: "block" });

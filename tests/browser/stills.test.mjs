@@ -9,7 +9,7 @@ import { WINDOW, boxes, button, hasFocus, live, mainButton, playground, says } f
 import { openToday } from "./story.mjs";
 
 /** What the caption says at each stop of the first story. */
-const STOPS = ["Now pause A", "Now wake A", "$20 is gone", "stale write is rejected"];
+const STOPS = ["Now pause A", "Now wake A", "$20 is gone", "stale write is rejected", "$130"];
 /** Holding the chunks back too would take all six of the browser's connections, and a late picture would never load. */
 const MAIN_MODULE = /lockscope_bg\.wasm/;
 /** The work that stays pending while that module is held back. */
@@ -28,7 +28,7 @@ async function held(t, files) {
 const words = (tab) => playground(tab).locator(".caption, .main-button").allInnerTexts();
 
 test("the program carries on from the still that is showing, and nothing moves", { concurrency: true }, async (t) => {
-  await Promise.all(sample([...STOPS.entries()], 3, 0).map(([presses, stop]) => t.test(stop, page(async ({ open, t: own }) => {
+  await Promise.all(sample([...STOPS.entries()], 3, 1).map(([presses, stop]) => t.test(stop, page(async ({ open, t: own }) => {
     const { url, release } = await held(own, MAIN_MODULE);
     const tab = await open("", { url, ignoring, ...(presses % 2 ? PHONE : WINDOW) });
     await mainButton(tab).focus();
@@ -72,11 +72,11 @@ test("a tab that is pressed before the program opens with it", page(async ({ ope
   await button(tab, "ZooKeeper").click();
   await playground(tab).getByText("The simulation is loading").waitFor();
   release();
-  await says(tab, "A is first in line");
+  await says(tab, "Three servers keep one queue");
 }));
 
 for (const [what, files] of [["the program", /\.wasm/], ["its scenario", /playground\.json/]]) {
-  test(`without ${what}, three presses reach the rejected write, and the page works`, page(async ({ open, trouble, t }) => {
+  test(`without ${what}, the first story plays to its end, and the page works`, page(async ({ open, trouble, t }) => {
     const { url, release } = await held(t, files);
     release(404);
     const tab = await open("", { url, started: false });

@@ -6,19 +6,15 @@ export const summary = (tab) => tab.locator(".run-summary");
 export const filled = (tab) => tab.locator(".figure-control[aria-busy=false]").waitFor();
 export const outcomes = (tab) => band(tab).locator("li").evaluateAll((cells) => cells.map((cell) => cell.className.slice("is-".length)));
 
-/** Skips to the next stop until the caption has these words. Time that stands is left alone. */
-const skipTo = (tab, words) => tab.waitForFunction((wanted) => {
-  document.querySelector(".play[data-playing]:not(.play-loading)")?.parentElement.dispatchEvent(new Event("forward"));
-  return document.querySelector(".play .caption").textContent.includes(wanted);
-}, words, { polling: 500 });
-
-/** Opens a tab of the start page, and follows its story until it asks to wake A. */
+/** Opens a tab of the start page, and follows its story until A's pause has lost the money. */
 export async function pauseAIn(tab, name) {
   await tab.getByRole("button", { name, exact: true }).click();
   await tab.locator(".play:not(.play-loading) [data-tab][aria-pressed=true]", { hasText: name }).waitFor();
-  await skipTo(tab, "Now pause A");
-  await tab.locator("#main").click();
-  await skipTo(tab, "Now wake A");
+  await tab.waitForFunction(() => {
+    const isLost = document.querySelector(".play:not([data-playing]) .caption")?.textContent.includes("$20 is gone");
+    if (!isLost) document.querySelector("#playground").dispatchEvent(new Event("forward"));
+    return isLost;
+  }, null, { polling: 300 });
 }
 
 /** Takes the handle, and lets it go at a fraction of one of the band's cells, or of the whole band. */

@@ -23,8 +23,7 @@ for (const [name, options] of [["Lease", WINDOW], ["ZooKeeper", PHONE], ["Redloc
     await button(tab, "Play freely").click();
     await button(tab, "Timing").click();
     await filled(tab);
-    // In ZooKeeper, a still longer pause also meets a third client's deposit.
-    assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm", ...name === "ZooKeeper" ? ["harm"] : []]);
+    assert.deepEqual(await outcomes(tab), ["safe", "lucky", "harm", "harm"]);
     for (const [index, words] of ["A still holds the lock", "Lucky", "A’s $10 is lost", "B’s $20 is lost"].entries()) {
       await dragTo(tab, band(tab).locator("li").nth(index));
       await summary(tab).getByText(words).waitFor();

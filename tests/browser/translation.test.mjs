@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CORE } from "./lesson_page.mjs";
 import { page, sample } from "./lib.mjs";
-import { openLive, says } from "./playground.mjs";
+import { openLive, playTo, says } from "./playground.mjs";
 import { painted } from "./rest.mjs";
 import { eachSlide, openToday } from "./story.mjs";
 import { translatePage } from "./translator.mjs";
@@ -38,13 +38,8 @@ for (const name of sample(["Lease", "ZooKeeper", "Redlock"], 2, 0)) {
     const tab = await openLive(open);
     await tab.evaluate(translatePage);
     await tab.locator(".play-tabs").getByText(name).click();
-    for (const words of [/NOW PAUSE A/, /NOW WAKE A/, /NOW LET THE STORAGE/]) {
-      await says(tab, words);
-      await check(tab, words.source);
-      await tab.locator("#main").click();
-    }
-    await says(tab, /STALE WRITE IS REJECTED/);
-    await check(tab);
+    await playTo(tab, name, "Next", (label) => check(tab, label));
+    await says(tab, /BOTH DEPOSITS HAVE ARRIVED/);
   }));
 }
 

@@ -7,7 +7,6 @@ use lockscope_narrate as narrate;
 use super::bands::{WHOLE, along, deed_button, placed};
 use super::html::{aloud, button, when, words};
 use super::painter::{Controls, Painter};
-use super::plain_labels::plain_label;
 use crate::hand::Act;
 use crate::hand::INSTANT;
 use crate::offer::Thing;
@@ -56,9 +55,11 @@ impl Painter<'_> {
     /// The messages, and whether one has the deed's button because the deed concerns its wire.
     /// `taken` is the place of a deed's button that touches a node.
     pub fn flights(&self, all: &[&Flight], taken: Option<[i64; 2]>) -> (Vec<Element>, bool) {
-        // A story in plain words has nothing to say about a heartbeat's dot.
-        let told =
-            all.iter().filter(|flight| !self.options.hides_commands || !flight.label.is_empty());
+        // A story in plain words has nothing to say about a heartbeat's dot, or about connecting.
+        let is_routine = |flight: &Flight| {
+            flight.label.is_empty() || self.run.record.message(flight.id).body.name == "connect"
+        };
+        let told = all.iter().filter(|flight| !(self.options.hides_commands && is_routine(flight)));
         let shown = Vec::from_iter(told.filter_map(|flight| self.shown(flight, all)));
         let (mut elements, mut has_deed) = (Vec::new(), false);
         for own in &shown {
@@ -214,7 +215,11 @@ impl Painter<'_> {
 
     fn pill(&self, flight: &Flight, is_held: bool) -> Element {
         let id = flight.id;
-        let plain = self.options.hides_commands.then(|| plain_label(self.run, id)).flatten();
+        let plain = self
+            .options
+            .hides_commands
+            .then(|| lockscope_diagram::plain_label(self.run, id))
+            .flatten();
         let label = plain.unwrap_or(&flight.label);
         let (from, to) = if flight.is_down { flight.wire } else { (flight.wire.1, flight.wire.0) };
         // The name has all visible words in their order, so that a voice command finds the button.

@@ -50,6 +50,8 @@ impl Painter<'_> {
                 || !self.faults(*node, condition).is_empty()
                 || self.asked_press(*node).is_some()
                 || self.options.side.is_some()
+                // A first story speaks of the servers before one of them fails.
+                || self.options.hides_commands
         })
     }
 

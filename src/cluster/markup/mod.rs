@@ -18,7 +18,6 @@ mod members;
 mod menu;
 mod nodes;
 mod painter;
-mod plain_labels;
 mod queue;
 mod replication;
 mod rule;

@@ -1,12 +1,13 @@
 //! The steps of the clients, with each one's badge on the step that it is in.
 
 use lockscope_core::run::Run;
-use lockscope_core::systems::Step;
+use lockscope_core::systems::{Check, Step};
 use lockscope_diagram::{Element, hue_class, is_crowd, tag, text_tag};
 use lockscope_narrate::isolated;
 
 use super::html::{aloud, when, with_code, words};
 use super::painter::Options;
+use crate::program::handles_rejection;
 use crate::scene::{Belief, Client};
 use crate::tiers::Tiers;
 
@@ -14,6 +15,7 @@ use crate::tiers::Tiers;
 const LETTERS: usize = 2;
 /// More steps than these stand closer together.
 const ROOMY_STEPS: usize = 5;
+const RETRY: &str = "Read or write rejected? Go back to step 1";
 
 /// The author's named steps if there are any, or else the algorithm's, or else the programs' lines.
 pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], options: &Options) -> Element {
@@ -28,11 +30,18 @@ pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], options: &Options) ->
     let items = algorithm.steps.iter().enumerate().map(|(index, step)| {
         let here = clients.iter().filter(|client| client.algorithm_step == Some(index));
         let here = Vec::from_iter(here);
-        let item = item(run, index, name(step, shows_tokens), &here);
+        let name = match step.plain {
+            plain if options.hides_commands && !plain.is_empty() => words("step-name", plain),
+            _ => name(step, shows_tokens),
+        };
+        let item = item(run, index, name, &here);
         let recedes = here.iter().all(|client| options.recedes(client.node));
         if recedes && !here.is_empty() { item.with("data-recedes", "") } else { item }
     });
-    tag("div", "algorithm", list("Steps of the algorithm", items))
+    let retries = run.check_at(run.end) != Check::None
+        && clients.iter().any(|client| handles_rejection(run, client.node));
+    let retry = retries.then(|| item(run, algorithm.steps.len(), words("step-name", RETRY), &[]));
+    tag("div", "algorithm", list("Steps of the algorithm", items.chain(retry)))
 }
 
 /// The lists of the steps that an author has named, with each client's badge on its current one.

@@ -24,6 +24,7 @@ impl Painter<'_> {
         // The writes of clients that go on for ever are routine, until something is wrong.
         let matters = self.run.cut_off.is_empty()
             || self.options.controls == Controls::Usual
+            || self.options.hides_commands
             || server.writes.iter().any(|write| write.role != Role::Hold || write.is_erased)
             || self.scene.clients.iter().any(|client| {
                 matches!(client.belief, Belief::Stale | Belief::Suspended | Belief::Lost)

@@ -188,7 +188,17 @@ impl Reading<'_> {
             matches!(event.note(), Some(Testimony::Accept(..) | Testimony::Mark(_)))
                 || matches!(event.note(), Some(Testimony::Serve(op, ..)) if fences_reads || op.fenced)
         });
-        let here = self.past().filter(|(_, event)| event.node == node);
+        // A rejected write makes room once its client has written again.
+        let mut writers = Vec::new();
+        let here = self.past().filter(|(_, event)| match event.note() {
+            _ if event.node != node => false,
+            Some(Testimony::Accept(op, ..)) => {
+                writers.push((op.section.client, op.cell));
+                true
+            }
+            Some(Testimony::Reject(op, ..)) => !writers.contains(&(op.section.client, op.cell)),
+            _ => true,
+        });
         let all =
             here.filter_map(|(id, event)| self.listed(id, event.note()?, newest == Some(event)));
         let mut writes = Vec::from_iter(all.take(LISTED));

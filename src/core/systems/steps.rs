@@ -40,6 +40,8 @@ pub struct Step {
     pub detail: &'static str,
     /// Replaces `detail` while the pictures show tokens, unless it is empty.
     pub detail_with_token: &'static str,
+    /// Replaces `name` and `detail` for a reader who knows no command yet, unless it is empty.
+    pub plain: &'static str,
     /// What the step's call is for, in plain sentences.
     pub purpose: &'static str,
     /// What the card of a client in this step says, if nothing else tells what it waits for.
@@ -51,6 +53,18 @@ impl Step {
         activity: Activity,
         [name, detail, purpose]: [&'static str; 3],
     ) -> Step {
-        Step { activity, name, detail, detail_with_token: "", purpose, detail_on_card: "" }
+        Step {
+            activity,
+            name,
+            detail,
+            detail_with_token: "",
+            plain: "",
+            purpose,
+            detail_on_card: "",
+        }
+    }
+
+    pub(crate) const fn plainly(self, plain: &'static str) -> Step {
+        Step { plain, ..self }
     }
 }

@@ -13,6 +13,7 @@ pub(super) mod message_words;
 pub(super) mod messages;
 pub(super) mod model;
 pub(super) mod names;
+pub(super) mod plain_words;
 pub(super) mod queue;
 pub(super) mod retries;
 pub(super) mod signs;

@@ -105,8 +105,14 @@ impl Canvas<'_> {
         let plot = self.plot;
         for row in rows {
             let Some(call) = row.call() else { continue };
-            let is_attempt = ask_of(plot, plot.pairs.call(call.messages[0])) == Some(Ask::Acquire);
-            if is_attempt && row.fold != Some(FoldKind::Repeat) {
+            let request = plot.pairs.call(call.messages[0]);
+            // Of two clients that have asked at once, the row has room for the winner's votes.
+            let owner = match row.fold {
+                Some(FoldKind::Operation(begins)) => plot.folded.get(&begins).map(|own| own.client),
+                _ => None,
+            };
+            let is_own = owner == Some(plot.run.record.message(request).from);
+            if is_own && ask_of(plot, request) == Some(Ask::Acquire) {
                 self.marks_of_servers(row, call, y - 3);
             }
             for id in &call.messages {

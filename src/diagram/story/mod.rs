@@ -66,13 +66,15 @@ pub struct StoryView {
     pub opened: Vec<FoldedRows>,
     /// A quorum does not name its validity time, because a lesson is about to ask for it.
     pub hides_deadlines: bool,
+    /// Calls have everyday words instead of their commands, and connecting is left out.
+    pub is_plain: bool,
     /// The rows get no texts. Nobody reads those while time runs, and they would slow each press.
     pub omits_texts: bool,
 }
 
 /// Lays out a run's sequence diagram, as a lesson shows it.
 pub fn layout_story(run: &Run, options: &StoryLayout) -> Picture {
-    let plot = plot::plot(run, &options.told, run.end);
+    let plot = plot::plot(run, &options.told, run.end, false);
     draw(&plot, lanes::frame(&plot, options.width), options, Extent::default(), None).0
 }
 
@@ -82,7 +84,7 @@ pub fn layout_story_view(
     options: &StoryLayout,
     view: &StoryView,
 ) -> (Picture, StoryRows) {
-    let mut plot = plot::plot(run, &options.told, view.horizon);
+    let mut plot = plot::plot(run, &options.told, view.horizon, view.is_plain);
     if view.hides_deadlines {
         plot.hide_deadlines();
     }

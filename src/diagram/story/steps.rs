@@ -13,7 +13,7 @@ const FOLDED_STEP: Micros = Micros::from_secs(10);
 /// For each row, the event that it is about and the event that completes it, sorted by the latter.
 /// A fold is one row for every few seconds.
 pub fn story_steps(run: &Run) -> Vec<(EventId, EventId)> {
-    let plot = plot(run, &[], run.end);
+    let plot = plot(run, &[], run.end, false);
     let mut steps = Vec::new();
     let period = |row: &Row| row.when.at.0 / FOLDED_STEP.0;
     for rows in plot.rows.chunk_by(|a, b| a.folds_with(b) && period(a) == period(b)) {

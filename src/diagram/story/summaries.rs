@@ -9,7 +9,6 @@ use super::plot::Plot;
 use super::plot::model::{FoldKind, Instant, Row};
 use super::wording::GIVES;
 use crate::palette::Role;
-use crate::scene::message_words::message_words;
 
 /// If a fold has more kinds of repeated calls than this, they are all counted on one line.
 const MOST_LINES: usize = 3;
@@ -122,7 +121,7 @@ fn noun(plot: &Plot, request: MsgId) -> String {
     match ask_of(plot, request) {
         Some(Ask::Acquire | Ask::Enter) => ATTEMPT.into(),
         Some(Ask::Renew) => "renewal".into(),
-        _ => message_words(plot.run, request).0,
+        _ => plot.words(request),
     }
 }
 
@@ -148,7 +147,7 @@ fn result(plot: &Plot, request: MsgId) -> (String, Instant) {
     let is_minority = plot.pairs.is_broadcast(request)
         && ask_of(plot, request) == Some(Ask::Acquire)
         && 2 * accepted <= plot.server_count();
-    let words = Set::from_iter(replies.iter().map(|reply| message_words(plot.run, *reply).0));
+    let words = Set::from_iter(replies.iter().map(|reply| plot.words(*reply)));
     let result = match &Vec::from_iter(words.iter())[..] {
         _ if accepted == 0 => "refused",
         _ if is_minority => "no quorum",

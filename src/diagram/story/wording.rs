@@ -11,7 +11,7 @@ use super::plot::Plot;
 use super::plot::model::{Call, Instant, Leg, Row};
 use crate::palette::Role;
 use crate::scene::inbox::is_email;
-use crate::scene::message_words::{label, message_words};
+use crate::scene::message_words::label;
 
 /// Stands between a call and its reply.
 pub(super) const GIVES: &str = "→";
@@ -54,7 +54,8 @@ impl Wording<'_> {
                 words.extend(self.answers(&call.messages));
             }
         } else if call.leg == Leg::Whole && self.has_arguments_above(row, id) {
-            words.push(Piece::new(&message_words(plot.run, id).0, Font::Code, Role::Hold));
+            let font = if plot.is_plain { Font::Plain } else { Font::Code };
+            words.push(Piece::new(&plot.words(id), font, Role::Hold));
         } else {
             words.extend(self.content(id, Font::Plain));
         }
@@ -106,7 +107,7 @@ impl Wording<'_> {
         if let Some(request) = plot.pairs.request(id) {
             return format!("the reply to {}", self.name(request));
         }
-        let words = message_words(plot.run, id).0;
+        let words = plot.words(id);
         if plot.is_client(message.to) {
             return format!("{words} for {}", plot.name(message.to));
         }
@@ -201,7 +202,7 @@ impl Wording<'_> {
         }
         let mut alike: Table<String, Vec<MsgId>> = Table::new();
         for reply in replies {
-            alike.entry(message_words(run, *reply).0).or_default().push(*reply);
+            alike.entry(plot.words(*reply)).or_default().push(*reply);
         }
         let (mut words, noun) = (Vec::new(), run.names().group.map_or("", |group| group.each));
         for (index, (answer, replies)) in alike.iter().enumerate() {
@@ -217,6 +218,17 @@ impl Wording<'_> {
     fn content(&self, id: MsgId, font: Font) -> Vec<Piece> {
         let run = self.plot.run;
         let (mut label, token) = label(run, id);
+        if let Some(words) = self.plot.plain_words(id) {
+            // Of a command's arguments, only the znode's name means something yet.
+            let entry =
+                label.code.split_once(' ').filter(|_| run.names().deployment.is_consensus());
+            label.gloss = match entry {
+                Some((_, entry)) if words == "it is gone" => format!("{entry} is gone"),
+                Some((_, entry)) if words == "watch" => format!("watch {entry}"),
+                _ => words.into(),
+            };
+            label.code.clear();
+        }
         let said = run.record.event(run.record.sending(id)).note();
         // The sum shows on which read a write rests.
         if let Some(Testimony::Write(op, write)) = said

@@ -13,6 +13,11 @@ const CHECKS: &str = "Every picture is drawn from a simulated run, and assertion
     lessons say about their runs. The servers are models, and they leave things out. Tests compare \
     most of them with recordings of real servers: see ";
 const UNTRIED: &str = "No class has used Lockscope yet.";
+const OWN_PROBLEMS: &str = "A problem is one TOML file: the task, the starting code, and right and \
+    wrong solutions. Start a course with “lockscope new my-lessons”. Copy a file from \
+    lessons/problems in Lockscope’s source to my-lessons/problems, give it a new id, and change it. \
+    “lockscope check my-lessons” tests it, and “lockscope build my-lessons --out site” writes a site \
+    on which you can set it. In the source, docs/problem-format.md explains each key.";
 const HOW_TO_REPORT: &str = "Copy this text, add what is wrong, and send it to whoever runs this \
     site. If the site has a repository, the link “Report a mistake” opens an issue there instead.";
 
@@ -36,6 +41,8 @@ pub fn about_page(shell: &Shell<'_>) -> String {
         text_tag("h2", "", "How it is checked"),
         paragraph(CHECKS, link("the evidence", "evidence/index.html")),
         text_tag("p", "", UNTRIED),
+        text_tag("h2", "", "Write your own problem").with("id", "own-problems"),
+        text_tag("p", "", OWN_PROBLEMS),
         text_tag("h2", "", REPORT).with("id", "report"),
         text_tag("p", "", HOW_TO_REPORT),
         tag("div", "report-text", [text, copy]),

@@ -78,4 +78,7 @@ pub(super) struct PlanStep {
     /// Problems by id, and exercises as `LESSON.LEVEL`. The title then links to that assignment.
     #[serde(default)]
     pub homework: Vec<String>,
+    /// What the class reads on the step's slide, in place of its text.
+    #[serde(default)]
+    pub slide: Vec<String>,
 }

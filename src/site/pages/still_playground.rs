@@ -9,7 +9,7 @@ use lockscope_playground::{Next, Play, markup, words};
 use super::still_frame::{StillFrame, still_pictures};
 
 /// Each still adds a few kilobytes to the start page, and an author's story may have any length.
-const MOST_STILLS: usize = 4;
+const MOST_STILLS: usize = 5;
 
 /// The frame with the first still, followed by a template for each further one. `heading` goes
 /// above the tabs.
@@ -32,7 +32,8 @@ pub fn still_playground(play: &Play, heading: [Element; 2]) -> Vec<Element> {
 
 /// The stop to which the main button leads. `None` at the end of the story.
 fn next_stop(play: &Play) -> Option<Play> {
-    let goes_on = play.offered_act().is_some() || play.asks_for_switch();
+    let goes_on = !play.is_scenario_over()
+        && (play.state.is_guided() || play.offered_act().is_some() || play.asks_for_switch());
     goes_on.then(|| play.at_stop_after_press())
 }
 

@@ -37,10 +37,21 @@ pub enum KeyCommand {
     Link,
 }
 
+/// The browser's name for a key, or on a layout of another script the Latin letter in its place.
+pub fn latin_key(key: &str, code: &str) -> String {
+    let is_other_script = key.chars().all(|letter| letter.is_alphabetic() && !letter.is_ascii());
+    code.strip_prefix("Key")
+        .filter(|_| is_other_script)
+        .map_or_else(|| key.into(), str::to_lowercase)
+}
+
 /// Maps a key press in a lesson to its command, if any. `letters` enables single-character
 /// shortcuts.
 pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyCommand> {
     let Press { key, shift, ctrl, alt, meta, apple } = press;
+    // Many layouts need Option or AltGr for a bracket, and Windows reports AltGr as Ctrl with Alt.
+    let is_bracket = alt && matches!(key, "[" | "]");
+    let (ctrl, alt) = (ctrl && !is_bracket, alt && !is_bracket);
     // On a projector the arrows turn slides, and need Shift to step through events.
     let turns_slide = state.page.is_presenting && !(shift || ctrl || alt || meta);
     let key = match key {
@@ -97,10 +108,14 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
 
 /// Whether a class has reached the summary, and another lesson follows. A remote control has no Space.
 fn leads_class_on(state: &State) -> bool {
-    state.page.is_presenting
-        && state.lesson().next.is_some()
-        && state.story.slide() == state.story.script().end
-        && state.shows_slide()
+    state.page.is_presenting && state.lesson().next.is_some() && state.shows_summary()
+}
+
+impl State {
+    /// Whether the story stands at its end.
+    pub fn shows_summary(&self) -> bool {
+        self.story.slide() == self.story.script().end && self.shows_slide()
+    }
 }
 
 /// The single-character shortcuts for the tools.

@@ -57,6 +57,7 @@ impl State {
             shows_all_calls: self.shows_tools() || self.story.level().is_some(),
             opened: self.stage.this_run.opened.clone(),
             hides_deadlines: self.hides_deadlines(),
+            is_plain: self.hides_protocol(),
             omits_texts: self.playback().playing && shown.omits_texts,
         };
         if layout.as_ref() == Some(&wanted) && view == *shown && least <= shown.horizon {

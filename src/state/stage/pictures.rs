@@ -159,7 +159,7 @@ impl State {
     }
 
     /// Whether a first story leaves out the protocol's details. A step or a press on a folded row shows them.
-    fn hides_protocol(&self) -> bool {
+    pub(super) fn hides_protocol(&self) -> bool {
         self.stage.hidden.protocol && !self.stage.stepped() && self.stage.this_run.opened.is_empty()
     }
 

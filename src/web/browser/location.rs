@@ -120,6 +120,18 @@ pub fn visit(route: &str) {
     site::visit(route);
 }
 
+/// Leaves this route for the next step of a class plan, or with -1 for the one before. Returns
+/// whether the route is in a plan.
+pub fn turn_plan(way: i32, route: &str) -> bool {
+    site::turn_plan(way, route)
+        .inspect(|next| {
+            if !next.is_empty() {
+                visit(next)
+            }
+        })
+        .is_some()
+}
+
 /// Changes the route without adding a history entry. Browsers may refuse frequent changes.
 fn replace_route(route: &str) -> bool {
     let (history, url) = (window().and_then(|w| w.history().ok()), site::url_of(route));

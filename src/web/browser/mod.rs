@@ -52,7 +52,7 @@ pub use focus::{
 };
 pub use location::{
     came_from, forget_address, push_route, replace_route_later, replace_route_soon, set_title,
-    visit,
+    turn_plan, visit,
 };
 pub use measure::{use_box, use_width};
 pub use page_scroll::{center_line_soon, reveal, reveal_log_entry, use_reveal};

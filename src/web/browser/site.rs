@@ -20,6 +20,10 @@ extern "C" {
     /// Opens a route afresh, even if the page is already there.
     pub(super) fn visit(route: &str);
 
+    /// The route of a class plan's step before or after this route's. It is empty beyond the plan's ends.
+    #[wasm_bindgen(js_name = turnPlan)]
+    pub(super) fn turn_plan(way: i32, route: &str) -> Option<String>;
+
     /// Whether the build wrote the packed lesson with this stem.
     #[wasm_bindgen(js_name = isBuilt)]
     pub fn is_built(stem: &str) -> bool;

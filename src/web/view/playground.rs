@@ -150,18 +150,22 @@ fn press(name: &str, button: &Element, props: &StageProps, now: Micros) {
     let open = |tab, content| open_tab(tab, file.clone(), content, change.clone());
     let press = match (name, play.next()) {
         ("forward" | "main", Some(Next::Tab(tab, _))) => return open(tab, Content::Kept),
+        ("forward", Some(Next::Course | Next::Lesson(_)))
+            if browser::turn_plan(1, &play.link()) =>
+        {
+            return;
+        }
         ("main", Some(Next::Lesson(lesson))) => {
             return browser::visit(&format!("#/lesson/{}", lesson.id));
         }
         ("main", Some(Next::Course)) => return browser::visit(COURSE),
         // `static/playground.js` scrolls there.
         ("course", _) => return,
-        ("back", _)
-            if play.state.current.undo().past().is_empty()
-                && play.comparison().is_none()
-                && tabs.shown > 0 =>
-        {
+        ("back", _) if play.has_nothing_to_take_back() && tabs.shown > 0 => {
             return open(tabs.shown - 1, Content::Kept);
+        }
+        ("back", _) if play.has_nothing_to_take_back() && browser::turn_plan(-1, &play.link()) => {
+            return;
         }
         _ if let Some(press) = Press::named(name) => press,
         ("same-pause", _) => return open(tab_of(button), Content::SamePause),

@@ -2,7 +2,7 @@
 
 use lockscope_state::action::{EditAction, PageAction, PresentAction};
 use lockscope_state::links::address::Route;
-use lockscope_state::page::keyboard::{KeyCommand, Press, command_for};
+use lockscope_state::page::keyboard::{KeyCommand, Press, command_for, latin_key};
 use lockscope_state::page::settings::LETTERS;
 use lockscope_state::{Action, State, strings};
 use wasm_bindgen::JsCast;
@@ -30,7 +30,7 @@ pub fn use_shortcuts(props: &StateProps) {
 }
 
 fn press(event: &KeyboardEvent, props: &StateProps) {
-    let (key, target) = (event.key(), browser::belongs_to(event));
+    let (key, target) = (latin_key(&event.key(), &event.code()), browser::belongs_to(event));
     if props.state.page.is_blank() {
         event.prevent_default();
         return props.to.dispatch(Action::Present(PresentAction::Blank(false)));
@@ -64,13 +64,18 @@ fn press(event: &KeyboardEvent, props: &StateProps) {
     }
 }
 
-/// A clicker has only two keys. They also open the summary's answer, and lead back to the lesson before.
+/// A clicker has only two keys. They also open the summary's answer, and lead to a plan's other steps.
 fn clicks_at_border(key: &str, state: &State) -> bool {
     match key {
         _ if !state.page.is_presenting() => false,
-        "PageDown" | "ArrowRight" => browser::unfold(MODEL_ANSWER_ID),
+        "PageDown" | "ArrowRight" => {
+            browser::unfold(MODEL_ANSWER_ID)
+                || state.shows_summary() && browser::turn_plan(1, &Route::of(state))
+        }
         "PageUp" | "ArrowLeft" if !state.can_go_back() => {
-            tab_memory::way_back(&state.lesson().id).map(|route| browser::visit(&route)).is_some()
+            let way_back = || tab_memory::way_back(&state.lesson().id);
+            browser::turn_plan(-1, &Route::of(state))
+                || way_back().map(|route| browser::visit(&route)).is_some()
         }
         _ => false,
     }

@@ -179,7 +179,9 @@ fn with_the_fix_on_the_caption_says_why_a_stale_write_has_passed() {
         (ZOOKEEPER, "the storage had not seen a higher one yet"),
         (REDLOCK, "Nobody had written since its read"),
     ] {
-        let mut learner = unguided_at(tab, 2_500);
+        let mut learner = Learner::frozen(tab);
+        learner.press(Press::Free);
+        learner.playback(PlaybackAction::Seek(Micros::from_millis(2_500)));
         learner.act(Act::Pause(A));
         learner.playback(PlaybackAction::Seek(Micros::from_secs(11)));
         learner.act(Act::Wake(A));

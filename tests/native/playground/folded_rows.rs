@@ -9,6 +9,7 @@ use lockscope_state::stage::StepSize;
 use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State};
 
+use super::first_stories::COMMANDS;
 use super::learner::{FILE, LEASE, Learner, REDLOCK, TABS, ZOOKEEPER, parsed};
 use crate::support::lessons;
 use crate::ui::support::{next_slide, opened};
@@ -52,37 +53,32 @@ fn flaws(state: &State, since: u32, place: &str) -> Vec<String> {
 /// A scenario at each of its stops.
 fn stops(mut learner: Learner) -> Vec<Learner> {
     learner.send(LAPTOP);
-    let mut stops = Vec::new();
-    loop {
-        learner.watch(60_000.0);
-        stops.push(learner.clone());
-        if learner.play.is_scenario_over() {
-            return stops;
-        }
-        learner.press(Press::Main);
-    }
+    learner.stops()
 }
 
 #[test]
-fn each_first_story_ends_with_few_rows_that_are_all_in_sight() {
-    for tab in TABS {
-        let last = stops(Learner::guided(tab)).pop().unwrap().play.state;
-        let crosses_bars = |mark: &Mark| {
-            matches!(mark.shape, Shape::Backing { .. }) && mark.from <= last.head().at
-        };
-        assert!(!last.show().picture.marks.iter().any(crosses_bars), "{:#?}", rows(&last));
-        assert!(rows(&last).len() <= 14 && hidden_rows(&last) == 0, "{:#?}", rows(&last));
-    }
-    let last = |tab| rows(&stops(Learner::guided(tab)).pop().unwrap().play.state);
-    for (tab, row) in [
-        (LEASE, "A: acquire gives granted"),
-        (ZOOKEEPER, "A: acquire gives lock-0, holds the lock"),
-        (ZOOKEEPER, "C: acquire gives lock-2, waits for lock-1"),
-        (ZOOKEEPER, "B: notified gives holds the lock"),
-        (REDLOCK, "B: 7 attempts gives refused"),
-        (REDLOCK, "B: acquire gives 5 of 5, holds the lock"),
+fn each_first_story_has_few_rows_and_no_command_in_them() {
+    for (tab, most, wanted) in [
+        (LEASE, 18, &["A: acquire gives granted"][..]),
+        (
+            ZOOKEEPER,
+            26,
+            &["C: acquire gives lock-2, waits for lock-1", "B: notified gives holds the lock"],
+        ),
+        (REDLOCK, 20, &["A: acquire gives 3 of 5, holds the lock; B gets 1"]),
     ] {
-        assert!(last(tab).iter().any(|own| own.starts_with(row)), "{row}: {:#?}", last(tab));
+        let all = stops(Learner::guided(tab));
+        for row in all.iter().flat_map(|stop| rows(&stop.play.state)) {
+            assert!(!COMMANDS.iter().any(|command| row.contains(command)), "{row}");
+        }
+        let state = &all.last().unwrap().play.state;
+        let crosses_bars = |mark: &Mark| {
+            matches!(mark.shape, Shape::Backing { .. }) && mark.from <= state.head().at
+        };
+        let last = rows(state);
+        assert!(!state.show().picture.marks.iter().any(crosses_bars), "{last:#?}");
+        assert!(last.len() <= most, "{last:#?}");
+        assert!(wanted.iter().all(|row| last.iter().any(|own| own.starts_with(row))), "{last:#?}");
     }
 }
 
@@ -127,16 +123,16 @@ fn a_fold_opens_on_a_press_and_on_a_step_and_while_a_story_teaches_its_calls() {
     let has_call = |learner: &Learner, call: &str| {
         rows(&learner.play.state).iter().any(|row| row.starts_with(call))
     };
-    assert!(has_call(&all[0], "B: exists lock-0") && !has_call(&all[1], "B: exists"));
+    assert!(has_call(&all[2], "B: watch lock-0") && !has_call(&all[4], "B: watch"));
 
-    let mut pressed = all[3].clone();
+    let mut pressed = all[6].clone();
     let first = pressed.play.state.story_rows().folds[0].event();
     pressed.send(Action::Select(SelectAction::Event(first.0)));
     assert!(has_call(&pressed, "A: getChildren") && !has_call(&pressed, "B: getChildren"));
 
-    let (mut stepping, mut heard) = (all[3].clone(), String::new());
+    let (mut stepping, mut heard) = (all[6].clone(), String::new());
     stepping.playback(PlaybackAction::Start);
-    for _ in 0..20 {
+    for _ in 0..30 {
         stepping.playback(PlaybackAction::Step(StepSize::Event, true));
         heard += &stepping.play.state.stepped_rows();
     }

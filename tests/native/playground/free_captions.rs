@@ -163,7 +163,7 @@ fn a_step_back_to_a_partition_shows_all_of_it() {
 
 #[test]
 fn a_message_that_is_delivered_at_once_is_still_the_last_action() {
-    let mut learner = Learner::free(REDLOCK);
+    let mut learner = Learner::frozen(REDLOCK);
     learner.playback(PlaybackAction::Seek(Micros::from_millis(10)));
     learner.act(Act::Hold(MsgId(0)));
     learner.act(Act::Deliver(MsgId(0)));

@@ -83,7 +83,7 @@ fn the_two_sides_outlast_a_new_client_an_isolated_one_and_a_further_cut() {
 
 #[test]
 fn without_a_leader_no_deleted_znode_comes_back() {
-    let mut learner = Learner::free(ZOOKEEPER);
+    let mut learner = Learner::frozen(ZOOKEEPER);
     let [stale, leader] = ["zk-a", "zk-c"].map(|id| learner.run().names().find(id).unwrap());
     let side = Side::default().toggled(A).toggled(stale);
     for (second, act) in [(1, Act::Partition(side)), (15, Act::Crash(leader)), (17, Act::HealAll)] {

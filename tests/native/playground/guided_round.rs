@@ -2,7 +2,8 @@
 
 use lockscope_cluster::Act;
 use lockscope_core::judge::Testimony;
-use lockscope_playground::{Press, check};
+use lockscope_core::sim::{Event, Micros};
+use lockscope_playground::{Press, check, words};
 use lockscope_state::action::PlaybackAction;
 
 use super::learner::{A, B, FILE, LEASE, Learner, TABS, parsed};
@@ -15,12 +16,16 @@ pub fn at_first_harm(tab: usize) -> Learner {
 
 /// Does what the caption asks for, until money is lost.
 pub fn follow_the_guide(learner: &mut Learner) {
-    for _ in 0..8 {
+    for _ in 0..10 {
         learner.watch(600_000.0);
         match learner.play.asked_act() {
             _ if learner.missing_money() > 0 => return,
             Some(act) => learner.act(act),
-            None if learner.play.state.conclusion().is_some() => learner.press(Press::Main),
+            None if learner.play.state.conclusion().is_some()
+                || words(&learner.play).is_written =>
+            {
+                learner.press(Press::Main)
+            }
             None => panic!("time stands without an instruction: {}", learner.words()),
         }
     }
@@ -38,37 +43,49 @@ pub fn fence(learner: &mut Learner) {
 }
 
 #[test]
-#[ignore = "long"]
-fn two_presses_lose_money_and_one_more_saves_it_wherever_the_pause_begins() {
-    for tab in TABS {
-        let mut intro = Learner::guided(tab);
-        let intro_millis = intro.watch(60_000.0);
-        assert!(
-            intro.words().ends_with("Now pause A, just before it writes."),
-            "{}",
-            intro.words()
-        );
-        for eighth in 0..=8 {
-            let mut learner = Learner::guided(tab);
-            learner.watch(intro_millis * f64::from(eighth) / 8.0);
-            learner.watch_to_invitation();
-            learner.click("Pause A");
-            learner.watch_to_stop();
-            assert!(learner.words().ends_with("Now wake A."), "{}", learner.words());
-            learner.click("Wake A");
-            learner.watch_to_stop();
-            assert_eq!(learner.missing_money(), 20, "tab {tab}, {eighth}/8: {}", learner.words());
-            fence(&mut learner);
-        }
+fn two_presses_lose_money_in_the_first_story_and_the_third_saves_it() {
+    let mut learner = Learner::guided(LEASE);
+    assert!(
+        learner.words().ends_with("Now pause A, just before it writes."),
+        "{}",
+        learner.words()
+    );
+    learner.click("Pause A");
+    learner.watch_to_stop();
+    assert!(learner.words().ends_with("Now wake A."), "{}", learner.words());
+    learner.click("Wake A");
+    learner.watch_to_stop();
+    assert_eq!(learner.missing_money(), 20);
+    fence(&mut learner);
+}
+
+#[test]
+fn a_pause_at_any_moment_between_the_read_and_the_write_gets_the_write_rejected() {
+    for (tab, millis) in TABS.into_iter().flat_map(|tab| [10, 700, 1_900].map(|n| (tab, n))) {
+        let mut learner = Learner::holding(tab);
+        learner.press(Press::Free);
+        let run = learner.run();
+        let is_read = |event: &&Event<_>| matches!(event.note(), Some(Testimony::Learn(..)));
+        let read = run.record.events.iter().find(is_read).unwrap().at;
+        learner.playback(PlaybackAction::Seek(Micros(read.0 + 1_000 * millis)));
+        learner.act(Act::Pause(A));
+        learner.playback(PlaybackAction::Play);
+        follow_the_guide(&mut learner);
+        fence(&mut learner);
     }
+}
+
+/// Time goes on by itself only after a press that the stop has asked for.
+fn pause_and_play(learner: &mut Learner) {
+    learner.act(Act::Pause(A));
+    learner.playback(PlaybackAction::Play);
 }
 
 #[test]
 fn a_late_wake_loses_money_too() {
     for (tab, millis) in TABS.into_iter().flat_map(|tab| [350, 3000, 20_000].map(|n| (tab, n))) {
-        let mut learner = Learner::guided(tab);
-        learner.watch_to_invitation();
-        learner.act(Act::Pause(A));
+        let mut learner = Learner::holding(tab);
+        pause_and_play(&mut learner);
         learner.watch_to_stop();
         let mut left = f64::from(millis);
         while left > 0.0 {
@@ -84,20 +101,19 @@ fn a_late_wake_loses_money_too() {
 #[test]
 fn the_switch_works_at_each_step_before_the_harm_and_can_be_taken_back() {
     for (tab, step) in TABS.into_iter().flat_map(|tab| [0, 1, 2, 3].map(|step| (tab, step))) {
-        let mut learner = Learner::guided(tab);
-        learner.watch_to_invitation();
+        let mut learner = Learner::holding(tab);
         for now in 0..4 {
             if now == step {
                 learner.press(Press::Switch);
             }
             match now {
-                0 => learner.act(Act::Pause(A)),
+                0 => pause_and_play(&mut learner),
                 2 => learner.act(Act::Wake(A)),
                 _ => drop(learner.watch_to_stop()),
             }
         }
         let words = learner.words();
-        assert!(words.starts_with("A’s stale write is rejected."), "{tab}, {step}: {words}");
+        assert!(words.contains("A’s stale write is rejected."), "{tab}, {step}: {words}");
         learner.press(Press::Switch);
         learner.watch_to_stop();
         assert_eq!(learner.missing_money(), 20);

@@ -19,6 +19,7 @@ use crate::cluster::support::buttons;
 pub const FILE: &str = include_str!("../../../lessons/playground.toml");
 /// It has no scenarios.
 pub const SECOND_EDITION: &str = include_str!("../../../lessons/earlier/playground-2.toml");
+pub const SIXTH_EDITION: &str = include_str!("../../../lessons/earlier/playground-6.toml");
 pub const TABS: [usize; 3] = [LEASE, ZOOKEEPER, REDLOCK];
 pub const LEASE: usize = 0;
 pub const ZOOKEEPER: usize = 1;
@@ -66,6 +67,33 @@ impl Learner {
 
     pub fn free(tab: usize) -> Learner {
         Learner::of(Play::open(&file(), tab, Mode::StoryWithControls).unwrap())
+    }
+
+    /// Free play on a frozen edition, in which A starts at once and no message is delayed.
+    pub fn frozen(tab: usize) -> Learner {
+        static PACKED: LazyLock<String> = LazyLock::new(|| read(SIXTH_EDITION).unwrap().pack());
+        let file = Rc::new(Playground::unpack(&PACKED).unwrap());
+        Learner::of(Play::open(&file, tab, Mode::StoryWithControls).unwrap())
+    }
+
+    /// A first story at the stop whose button pauses A.
+    pub fn holding(tab: usize) -> Learner {
+        let mut stops = Learner::guided(tab).stops().into_iter();
+        stops.find(|stop| stop.play.main_label().unwrap().starts_with("Pause")).unwrap()
+    }
+
+    /// The rest of the scenario, at each of its stops.
+    pub fn stops(mut self) -> Vec<Learner> {
+        let mut stops = Vec::new();
+        loop {
+            self.watch(60_000.0);
+            stops.push(self.clone());
+            if self.play.is_scenario_over() {
+                return stops;
+            }
+            assert!(stops.len() < 12, "{} leads nowhere", self.play.scenario_name());
+            self.press(Press::Main);
+        }
     }
 
     /// Each built-in scenario at its start.
@@ -142,16 +170,6 @@ impl Learner {
             millis += FRAME_MILLIS;
         }
         self.progress = Some(progress);
-        millis
-    }
-
-    /// Watches until A's button stands out.
-    pub fn watch_to_invitation(&mut self) -> f64 {
-        let mut millis = 0.0;
-        while self.play.options().invited != Some(A) {
-            assert!(self.is_playing(), "time stands: {}", self.words());
-            millis += self.watch(FRAME_MILLIS);
-        }
         millis
     }
 

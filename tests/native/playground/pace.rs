@@ -2,7 +2,7 @@
 
 use lockscope_playground::{Press, words};
 
-use super::learner::{FRAME_MILLIS, LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
+use super::learner::{FRAME_MILLIS, Learner, TABS};
 use super::random_presses::press_at_random;
 use crate::support::{seeds, stream};
 
@@ -50,13 +50,10 @@ fn each_caption_of_each_scenario_has_its_time() {
 }
 
 #[test]
-fn each_first_scenario_soon_asks_for_a_press_and_ends_after_three() {
-    for (tab, first) in [(LEASE, 6_000.0), (ZOOKEEPER, 18_000.0), (REDLOCK, 16_000.0)] {
+fn each_first_story_begins_at_a_stop_and_soon_reaches_each_further_one() {
+    for tab in TABS {
         let legs = follow(Learner::guided(tab));
-        assert!(
-            legs.len() == 4 && legs[0] <= first && legs.iter().sum::<f64>() < 48_000.0,
-            "{legs:?}"
-        );
+        assert!(legs[0] == 0.0 && legs.iter().all(|millis| *millis < 13_000.0), "{legs:?}");
     }
 }
 

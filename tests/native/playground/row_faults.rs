@@ -2,7 +2,6 @@
 
 use lockscope_cluster::{Act, RowFault};
 use lockscope_core::sim::{Micros, What};
-use lockscope_playground::Press;
 use lockscope_state::action::{DragAction, PlaybackAction, SelectAction, StageAction};
 use lockscope_state::current_run::{Field, Number};
 use lockscope_state::stage::View;
@@ -39,12 +38,6 @@ fn find(state: &State, row: &str, choice: &str) -> Act {
     found.unwrap_or_else(|| panic!("no {row} | {choice} among {all:#?}")).1
 }
 
-fn at_first_stop(tab: usize) -> Learner {
-    let mut learner = Learner::guided(tab);
-    learner.press(Press::Forward);
-    learner
-}
-
 /// Plays on, and ends the fault when time waits for that.
 fn outcome(learner: &mut Learner, act: Act) -> String {
     learner.act(act);
@@ -67,7 +60,7 @@ fn the_caption_says_what_has_come_of_a_fault() {
         (LEASE, "A: read", "Pause A after the reply", "B’s $20 is gone."),
         (LEASE, "A: read", "Lose the reply", "A got no reply"),
     ] {
-        let mut learner = at_first_stop(tab);
+        let mut learner = Learner::holding(tab);
         let act = find(&learner.play.state, row, choice);
         let said = outcome(&mut learner, act);
         assert!(said.starts_with("You ") && said.contains(wanted), "{row}, {choice}: {said}");
@@ -77,8 +70,9 @@ fn the_caption_says_what_has_come_of_a_fault() {
 #[test]
 fn any_fault_strikes_its_row_and_leads_to_a_stop() {
     for seed in seeds(30) {
-        let (mut draw, mut learner) = (stream(seed, 4), at_first_stop(seed as usize % TABS.len()));
-        learner.playback(PlaybackAction::Seek(Micros::from_secs(1 + draw(20))));
+        let (mut draw, mut learner) =
+            (stream(seed, 4), Learner::holding(seed as usize % TABS.len()));
+        learner.playback(PlaybackAction::Seek(Micros::from_secs(2 + draw(20))));
         let (mut faults, before) = (offered(&learner.play.state), learner.run());
         let (name, act) = faults.swap_remove(draw(faults.len() as u64 - 1) as usize);
         let Act::AtRow { fault, .. } = act else { unreachable!() };

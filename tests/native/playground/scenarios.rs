@@ -5,7 +5,7 @@ use lockscope_core::sim::Micros;
 use lockscope_diagram::{Mark, Shape};
 use lockscope_playground::{Mode, Play, Press, words};
 use lockscope_state::Action;
-use lockscope_state::action::{PlaybackAction, StageAction};
+use lockscope_state::action::StageAction;
 
 use super::guided_round::{fence, follow_the_guide};
 use super::learner::{FILE, LEASE, Learner, REDLOCK, SECOND_EDITION, TABS, ZOOKEEPER, file, read};
@@ -22,7 +22,7 @@ fn obey(learner: &mut Learner) {
             learner.act(act);
         }
         None if learner.play.asks_for_switch() => learner.press(Press::Switch),
-        None => learner.playback(PlaybackAction::Play),
+        None => learner.press(Press::Main),
     }
     learner.watch(60_000.0);
 }
@@ -89,8 +89,8 @@ fn at_stop(tab: usize, name: &str, stop: usize) -> Learner {
 fn the_rows_that_explain_a_stop_are_in_view() {
     let stops: [(usize, &str, usize, &[&str]); 8] = [
         (LEASE, "base", 4, &["granted, token 41", "A pauses", "token 42", "rejected"]),
-        (ZOOKEEPER, "zookeeper", 1, &["A: create", "B: exists lock-0", "waits for lock-1"]),
-        (ZOOKEEPER, "zookeeper", 4, &["A: acquire", "expires", "B: write", "rejected"]),
+        (ZOOKEEPER, "zookeeper", 4, &["C: join", "C: watch lock-1", "waits for lock-0"]),
+        (ZOOKEEPER, "zookeeper", 7, &["A pauses", "expires", "B: write", "rejected"]),
         (
             ZOOKEEPER,
             "zookeeper.herd",
@@ -104,7 +104,7 @@ fn the_rows_that_explain_a_stop_are_in_view() {
         ),
         (ZOOKEEPER, "zookeeper.herd", 2, &["is deleted", "to B:", "to C:", "to D:", "to E:"]),
         (ZOOKEEPER, "zookeeper.leader-crashes", 2, &["loses power", "leader"]),
-        (REDLOCK, "redlock", 4, &["100, version 0", "version 1", "if version 0"]),
+        (REDLOCK, "redlock", 5, &["100, version 0", "version 1", "if version 0"]),
         (REDLOCK, "redlock.split-vote", 1, &["A: SET lock", "B: SET lock", "C: SET lock"]),
     ];
     for (tab, name, stop, rows) in stops {

@@ -36,10 +36,9 @@ fn drag(learner: &mut Learner, length: Micros) {
     learner.send(Action::Drag(DragAction::Tune(field, LiveValue::Duration(length))));
 }
 
-/// A is paused at the first stop of a tab, and the timing diagram is open.
+/// A is paused where a first story asks for that, and the timing diagram is open.
 fn paused(tab: usize) -> Learner {
-    let mut learner = Learner::guided(tab);
-    learner.watch(60_000.0);
+    let mut learner = Learner::holding(tab);
     learner.act(Act::Pause(A));
     learner.watch(60_000.0);
     open_timing(&mut learner);

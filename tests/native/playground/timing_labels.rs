@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use lockscope_cluster::Act;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{Edit, EditTarget, Run};
 use lockscope_core::sim::{Micros, ProcId};
@@ -13,7 +12,8 @@ use lockscope_diagram::{Element, Mark, Shape, StoryLayout, layout_story};
 use lockscope_narrate::facts::RunFacts;
 use lockscope_narrate::short_name;
 
-use super::learner::{A, LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
+use super::guided_round::follow_the_guide;
+use super::learner::{LEASE, Learner, REDLOCK, TABS, ZOOKEEPER};
 use super::random_presses::press_at_random;
 use crate::cluster::support::attribute;
 use crate::support::{replaying, seeds, stream, usual_or_full};
@@ -175,7 +175,7 @@ fn play_at_random(seed: u64, met: &mut Met) -> Result<(), String> {
     let mut learner = Learner::guided(seed as usize % TABS.len());
     // Random presses seldom lose a deposit, so every other series begins with the guided pause.
     if seed.is_multiple_of(2) {
-        lose_a_deposit(&mut learner);
+        follow_the_guide(&mut learner);
     }
     for width in WIDTHS.into_iter().cycle().take(PRESSES) {
         press_at_random(&mut learner, &mut draw);
@@ -195,14 +195,6 @@ fn play_at_random(seed: u64, met: &mut Met) -> Result<(), String> {
     Ok(())
 }
 
-fn lose_a_deposit(learner: &mut Learner) {
-    for act in [Act::Pause(A), Act::Wake(A)] {
-        learner.watch(60_000.0);
-        learner.act(act);
-    }
-    learner.watch(60_000.0);
-}
-
 #[test]
 fn labels_name_the_faults_that_were_made_and_the_right_balance() {
     let mut met = Met::new();
@@ -215,7 +207,7 @@ fn labels_name_the_faults_that_were_made_and_the_right_balance() {
 }
 
 fn run_with(tab: usize, edits: &[&str]) -> Rc<Run> {
-    let state = Learner::free(tab).play.state;
+    let state = Learner::frozen(tab).play.state;
     let edits = Vec::from_iter(edits.iter().map(|edit| edit.to_string()));
     Rc::new(Run::of(
         state.lesson().compile(&state.lesson().variants[state.variant()].name, &edits).unwrap(),

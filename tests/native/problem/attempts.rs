@@ -47,6 +47,12 @@ pub(super) fn fails(number: usize, text: &str, words: &str) -> String {
 #[ignore = "long"]
 fn other_right_solutions_pass() {
     for (number, text) in [
+        // The steps that the start page's first story lists.
+        (
+            5,
+            "again:; acquire as token; read balance fence token; if rejected goto again; let new = deposit(balance); \
+             write balance = new fence token; if rejected goto again; release",
+        ),
         (1, "again:; set lock 1 nx # no PX; if refused goto again; WORK; del lock"),
         (2, "loop; SET lock me NX PX 10000; if ok; break; end; sleep 500ms; end; WORK; DEL lock"),
         (

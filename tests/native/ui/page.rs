@@ -8,7 +8,7 @@ use lockscope_state::action::{
 };
 use lockscope_state::current_run::faults::MenuChoice;
 use lockscope_state::page::announcer::Announcement;
-use lockscope_state::page::keyboard::{KeyCommand, Press, command_for};
+use lockscope_state::page::keyboard::{KeyCommand, Press, command_for, latin_key};
 use lockscope_state::page::{Act, DialogKind};
 use lockscope_state::stage::StepSize;
 use lockscope_state::workbench::Panel;
@@ -28,6 +28,21 @@ fn press(state: &State, keys: &str, letters: bool) -> Option<KeyCommand> {
         apple: held.contains("apple"),
     };
     command_for(press, state, letters)
+}
+
+#[test]
+fn shortcuts_work_on_other_layouts() {
+    for (key, code, latin) in [("я", "KeyZ", "z"), ("y", "KeyZ", "y"), ("ö", "Semicolon", "ö")] {
+        assert_eq!(latin_key(key, code), latin);
+    }
+    let state = race_in_workbench();
+    let plain = press(&state, "]", true);
+    assert!(plain.is_some());
+    assert_eq!(
+        [press(&state, "alt+]", true), press(&state, "ctrl alt+]", true)],
+        [plain.clone(), plain]
+    );
+    assert_eq!(press(&state, "ctrl+]", true), None);
 }
 
 #[test]

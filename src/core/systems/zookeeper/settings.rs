@@ -77,6 +77,13 @@ pub(super) const SETTINGS: &[Setting] = &[
                 ticks.",
     },
     Setting {
+        key: "session.server",
+        kind: SettingKind::Choice(&["own", "last"]),
+        default: "own",
+        fixed: true,
+        about: "Which server a client tries first: each client another one; always the last.",
+    },
+    Setting {
         key: "session.backoff",
         kind: SettingKind::Span,
         default: "1s",

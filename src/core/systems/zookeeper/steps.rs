@@ -30,7 +30,7 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
                 "an ephemeral, sequential znode",
                 "The znode’s number is its place in the queue. It goes when its session ends.",
             ],
-        ),
+        ).plainly("Add a numbered znode to the queue"),
         Step::new(
             Activity::List,
             [
@@ -38,9 +38,9 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
                 "to list the queue",
                 "ZooKeeper grants nothing. The client sorts the list, and holds the lock if its znode is the lowest.",
             ],
-        ),
+        ).plainly("List the queue"),
         Step::new(Activity::Hold, ["Hold the lock", "if its znode is the lowest", ""]),
-        Step::new(Activity::Watch, watch),
+        Step::new(Activity::Watch, watch).plainly(watch[0]),
         Step::new(
             Activity::ListAgain,
             [
@@ -56,6 +56,6 @@ pub(super) fn steps(settings: &Settings) -> Vec<Step> {
                 "its znode to release",
                 "Deleting the znode releases the lock, and fires the watches on it.",
             ],
-        ),
+        ).plainly("Delete the znode to release"),
     ]
 }

@@ -25,6 +25,8 @@ pub(crate) struct Plot<'r> {
     pub told: Set<EventId>,
     /// The clients are too many for routine arrows and words.
     pub crowd: bool,
+    /// The reader does not know the lock library's commands yet.
+    pub is_plain: bool,
     /// A message that takes longer is late.
     pub slow: Micros,
     pub ledger: Ledger,

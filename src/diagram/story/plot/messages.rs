@@ -5,9 +5,20 @@ use lockscope_core::sim::{MsgId, Outcome};
 
 use super::draft::Plot;
 use crate::scene::inbox::is_email;
-use crate::scene::message_words::{is_first_connect, label};
+use crate::scene::message_words::{is_first_connect, label, message_words};
+use crate::scene::plain_words::plain_label;
 
 impl Plot<'_> {
+    /// The everyday words for a message, if it is to have them.
+    pub fn plain_words(&self, id: MsgId) -> Option<&'static str> {
+        self.is_plain.then(|| plain_label(self.run, id))?
+    }
+
+    /// A message's command or reply, without arguments.
+    pub fn words(&self, id: MsgId) -> String {
+        self.plain_words(id).map_or_else(|| message_words(self.run, id).0, String::from)
+    }
+
     /// Whether a message is neither a reply nor a notification.
     pub fn is_request(&self, id: MsgId) -> bool {
         self.pairs.request(id).is_none() && !self.is_client(self.run.record.message(id).to)
@@ -35,6 +46,7 @@ impl Plot<'_> {
         if self.crowd
             || self.only_counts_emails(id)
             || is_first_connect(self.run, id)
+            || self.is_plain && message.body.name == "connect"
             || message.body.name == "cancel watch"
             || names.deployment.beats().contains(&message.body.name)
         {

@@ -37,13 +37,19 @@ use crate::scene::queue::woken;
 use crate::scene::spans::LaneSpans;
 
 /// The plot of a run up to a horizon, with rows and bars in time order.
-pub(super) fn plot<'r>(run: &'r Run, told: &[EventId], horizon: Micros) -> Plot<'r> {
+pub(super) fn plot<'r>(
+    run: &'r Run,
+    told: &[EventId],
+    horizon: Micros,
+    is_plain: bool,
+) -> Plot<'r> {
     let crowd = is_crowd(run);
     let mut plot = Plot {
         run,
         system: run.system(),
         told: told.iter().copied().filter(|id| (id.0 as usize) < run.record.events.len()).collect(),
         crowd,
+        is_plain,
         slow: slow(run),
         ledger: Ledger::of(run),
         spans: LaneSpans::of(run, &crate::scene::bars::bars(run)),

@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 use lockscope_core::judge::{Ask, Ballot, Mode, SessionState, Testimony};
-use lockscope_core::sim::{Instr, Micros, MsgId, ProcId, Set};
+use lockscope_core::sim::{Instr, Micros, MsgId, ProcId, Set, sort};
 use lockscope_core::systems::Op;
 
 use super::draft::Plot;
@@ -15,6 +15,9 @@ use crate::scene::message_words::label;
 
 /// A client that is silent for longer than this has waited, which ends its operation.
 const LONGEST_GAP: Micros = Micros::from_millis(400);
+
+/// A later row belongs to another vote.
+const LONGEST_CONTEST: Micros = Micros::from_secs(1);
 
 /// What a row contributes to an operation.
 #[derive(Clone, Copy, PartialEq)]
@@ -73,6 +76,11 @@ impl Plot<'_> {
         }
         let (mut operations, mut start) = (Vec::new(), 0);
         while start < self.rows.len() {
+            if let Some(contest) = self.is_plain.then(|| self.contest(start)).flatten() {
+                start = contest.rows.end;
+                operations.push(contest);
+                continue;
+            }
             let end = self.end_of_operation(&parts, start);
             // A call must not be partly inside and partly outside the fold.
             let is_closed = (start..end).all(|row| {
@@ -87,6 +95,50 @@ impl Plot<'_> {
         operations
     }
 
+    /// The rows from `start` on in which several clients ask for votes at once, and one of them wins.
+    fn contest(&self, start: usize) -> Option<Operation> {
+        let record = &self.run.record;
+        let first = self.rows[start].call().filter(|_| self.rows[start].fold.is_none())?;
+        let begins = self.sent(*first.messages.first().filter(|id| self.is_with_a_voter(**id))?);
+        let (mut counts, mut end) = (Vec::new(), start);
+        for row in &self.rows[start..] {
+            let is_part = match &row.content {
+                Content::Call(call) => self.is_with_a_voter(call.messages[0]) && row.fold.is_none(),
+                Content::Note(note) => match self.part_of_note(&self.notes[*note]) {
+                    Some((client, Part::Count(ballot, has_won))) => {
+                        counts.push((!has_won, client, ballot.counts()));
+                        true
+                    }
+                    // The delay that has let one request overtake another.
+                    _ => record.event(self.notes[*note].event).message().is_some(),
+                },
+                Content::Silent => counts.is_empty(),
+            };
+            if !is_part || row.opens.at > begins.at.plus(LONGEST_CONTEST) {
+                break;
+            }
+            end += 1;
+        }
+        sort(&mut counts);
+        let [(false, client, [yes, _, all]), (true, other, [few, ..])] = counts[..] else {
+            return None;
+        };
+        let result = format!(
+            "{yes} of {all}, {}; {} gets {few}",
+            self.holds(Mode::Exclusive),
+            self.name(other)
+        );
+        let known = self.rows[end - 1].ends;
+        Some(Operation {
+            rows: start..end,
+            client,
+            name: "acquire",
+            result,
+            begins: begins.event,
+            known,
+        })
+    }
+
     /// The index after the last row of the operation that begins at `start`. It is `start + 1` if
     /// no operation begins there.
     fn end_of_operation(&self, parts: &[Option<(ProcId, Part)>], start: usize) -> usize {
@@ -97,7 +149,8 @@ impl Plot<'_> {
             match parts[index] {
                 Some((owner, part))
                     if owner == client
-                        && is_prompt
+                        // A vote waits for a server that is down.
+                        && (is_prompt || matches!(part, Part::Count(..)))
                         && part.follows(previous, row.origin.is_some()) =>
                 {
                     previous = part;

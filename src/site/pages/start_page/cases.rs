@@ -15,18 +15,27 @@ const CASES_LEAD: &str = "Each case retells a public bug report, incident or que
 /// A case stands under the first cause that names it. `static/home.js` adds the filter.
 pub fn view(course: &Course, cases: &[&Lesson]) -> Element {
     let lead = if cases.is_empty() { "This site has no reported cases." } else { CASES_LEAD };
-    let mut view = view_with_heading("/cases", CASES, lead);
-    let card = |case: &Lesson| case_card(course, case);
+    let sections = by_cause(course, cases).filter_map(|(cause, cases)| {
+        section(cause, "cards", cases.into_iter().filter_map(|case| case_card(course, case)))
+    });
+    view_with_heading("/cases", CASES, lead).holding(sections)
+}
+
+/// The title of each cause with its cases, and then the rest.
+pub fn by_cause<'c>(
+    course: &'c Course,
+    cases: &[&'c Lesson],
+) -> impl Iterator<Item = (&'c str, Vec<&'c Lesson>)> {
     let mut rest = cases.to_vec();
-    for cause in &course.causes {
+    let mut groups = Vec::from_iter(course.causes.iter().map(|cause| {
         let named = cause.cases.iter().filter_map(|id| {
             let index = rest.iter().position(|case| case.id == *id)?;
             Some(rest.remove(index))
         });
-        view.children.extend(section(&cause.title, "cards", named.filter_map(card)));
-    }
-    let rest_title = if rest.len() == cases.len() { "All cases" } else { "Other causes" };
-    view.holding(section(rest_title, "cards", rest.into_iter().filter_map(card)))
+        (&*cause.title, named.collect())
+    }));
+    groups.push((if rest.len() == cases.len() { "All cases" } else { "Other causes" }, rest));
+    groups.into_iter()
 }
 
 fn case_card(course: &Course, case: &Lesson) -> Option<Element> {

@@ -7,6 +7,7 @@ mod cards;
 mod cases;
 mod challenges;
 mod chapters;
+mod class_plans;
 mod front;
 mod groups;
 mod teachers;

@@ -1,18 +1,18 @@
 //! The view for teachers: plans for a class, homework, and each lesson's material.
 
 use lockscope_diagram::Element;
-use lockscope_documents::prose::{plain, tag, text_tag};
-use lockscope_homework::{self as homework, Assignment, Item, strings};
+use lockscope_documents::prose::{tag, text_tag};
+use lockscope_homework::{self as homework, strings};
 use lockscope_lesson::Lesson;
-use lockscope_problem::Problem;
 
 use super::cards::{
     card, class_links, labelled, lesson_link, link_to, section, title_link, view_with_heading,
 };
+use super::cases::by_cause;
+use super::class_plans::plan;
 use super::groups::path_card;
 use crate::pages::areas::Areas;
 use crate::pages::course::{Course, LearningPath};
-use crate::pages::course_map::{ClassPlan, PlanStep};
 
 const LEAD: &str = "Everything runs in a browser, with no accounts. A clicker or Page Down leads through whatever you present.";
 const MATERIAL_LEAD: &str = "The hand-out has two pages of questions for students.";
@@ -38,11 +38,13 @@ pub fn view(
         steps.any(|step| step.page == Some(format!("#/path/{}", path.id)))
     };
     let in_class = paths.iter().filter(|path| path.present && !is_in_a_plan(path));
-    let cases = section(
-        "Reported cases",
-        "material",
-        cases.iter().map(|case| row(case).holding([text_link(case)])),
+    let cases = by_cause(course, cases).filter(|(_, cases)| !cases.is_empty()).flat_map(
+        |(cause, cases)| {
+            let rows = cases.into_iter().map(|case| row(case).holding([text_link(case)]));
+            [text_tag("h3", "", cause), tag("ol", "material", rows)]
+        },
     );
+    let cases = tag("section", "", [text_tag("h2", "", "Reported cases")]).holding(cases);
     view_with_heading("/teachers", "For teachers", LEAD)
         .holding((!plans.is_empty()).then(|| {
             tag("div", "class-plans", plans.iter().map(|own| plan(own, areas.lessons, problems)))
@@ -50,37 +52,7 @@ pub fn view(
         .holding(section("For a class", "cards", in_class.map(|path| path_card(path, lessons))))
         .holding(homework_section().filter(|_| has_homework))
         .holding(material(course, lessons))
-        .holding(cases)
-}
-
-fn plan(plan: &ClassPlan, lessons: &[Lesson], problems: &[Problem]) -> Element {
-    let steps = plan.steps.iter().map(|step| {
-        let address = step.page.clone().or_else(|| homework_link(step, lessons, problems));
-        let title = match address {
-            Some(address) => Element { text: step.title.clone(), ..link_to(&address) },
-            None => text_tag("b", "", &step.title),
-        };
-        let time = text_tag("span", "", format!("{} min", step.minutes));
-        tag("li", "", [time, tag("p", "", [title, plain(format!(" {}", step.text))])])
-    });
-    tag("section", "", [text_tag("h2", "", &plan.title), tag("ol", "", steps)])
-}
-
-/// The link that students get for a step's homework. `None` if the site has none of its tasks.
-fn homework_link(step: &PlanStep, lessons: &[Lesson], problems: &[Problem]) -> Option<String> {
-    let item = |name: &String| match name.split_once('.') {
-        None => {
-            problems.iter().any(|problem| problem.id == *name).then(|| Item::Problem(name.clone()))
-        }
-        Some((id, level)) => {
-            let lesson = lessons.iter().find(|lesson| lesson.id == id)?;
-            let task = lesson.tasks.iter().find(|task| task.level.word() == level)?;
-            Some(Item::Exercise(id.into(), lesson.edition, task.level))
-        }
-    };
-    let items = Vec::from_iter(step.homework.iter().filter_map(item));
-    (!items.is_empty())
-        .then(|| format!("lessons/{}.html?{}", homework::PAGE, Assignment::new("", items).query()))
+        .holding((cases.children.len() > 1).then_some(cases))
 }
 
 /// A row for each lesson, in the order of the course, with a heading for each chapter.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Cluster, Moment, Options};
-use lockscope_core::run::Run;
+use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros};
 use lockscope_core::systems::{Check, Mechanism};
 use lockscope_diagram::{
@@ -74,28 +74,13 @@ impl<'l> Stop<'l> {
         tag("div", "prose", self.told().last().map(|beat| self.prose(beat)).unwrap_or_default())
     }
 
-    /// Like `words`, with what has led there. Earlier parts give only their titles, to fit the page.
+    /// Like `words`, after the variant's title, which says how this run differs from the lesson's others.
     pub fn situation(&self) -> Element {
-        let (own, told) = (self.words().children, self.told());
-        let mut lead = Vec::new();
-        if told.len() > 1 {
-            let titles = Vec::from_iter(told.iter().map(|beat| beat.title.as_str()));
-            lead.push(text_tag("p", "", format!("So far: {}", titles.join(" → "))));
-        } else if let Some((beat, button)) = self.deed() {
-            let earlier = self.lesson.story().iter().take_while(|other| other.id != beat.id);
-            let titles = Vec::from_iter(earlier.chain([beat]).map(|part| part.title.as_str()));
-            if own.is_empty() && titles.len() > 1 {
-                lead.push(text_tag("p", "", format!("So far: {}.", titles.join(" → "))));
-            } else if own.is_empty() {
-                lead = self.prose(beat);
-            }
-            lead.push(text_tag(
-                "p",
-                "",
-                format!("The picture shows the run after this change: “{button}”."),
-            ));
-        }
-        tag("div", "prose", lead).holding(own)
+        let variant = self.lesson.variants.iter().find(|variant| variant.name == self.variant);
+        let title =
+            variant.filter(|_| self.lesson.variants.len() > 1).map(|variant| &variant.title);
+        let lead = title.map(|title| text_tag("p", "", format!("This run: {title}.")));
+        tag("div", "prose", lead).holding(self.words().children)
     }
 
     /// The parts up to the stop. One with a deed would lead away from the run, unless the stop is its own.
@@ -203,6 +188,13 @@ impl<'l> Stop<'l> {
         }
         let crop = Still { at: Some(at), top: Some(top), ..Still::default() };
         let mut drawn = picture.clone();
+        // “Free” or “waits” above a held lock reads as a mistake, and the bars show who has the lock.
+        for lane in drawn.lanes.iter_mut().filter(|lane| lane.kind != NodeKind::Resource) {
+            lane.statuses.clear();
+        }
+        for group in &mut drawn.groups {
+            group.statuses.clear();
+        }
         keep_statuses(&mut drawn, |status| {
             status.from == Micros::default() || picture.y_of(status.from) <= top
         });

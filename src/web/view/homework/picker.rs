@@ -27,6 +27,7 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
         use_state(|| Vec::from_iter(linked.iter().flat_map(|one| &one.items).map(Item::to_string)));
     let Catalogue { problems, exercises } = &**catalogue;
     let chosen = problems.iter().chain(exercises).filter(|offer| ticked.contains(&offer.item));
+    let minutes = chosen.clone().map(|offer| offer.minutes).sum();
     let items = Vec::from_iter(chosen.filter_map(|offer| Item::parse(&offer.item)));
     let count = items.len();
     let number = use_state(|| linked.as_ref().is_some_and(|one| one.needs_number));
@@ -46,7 +47,10 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
     translatable(html! {
         <>
             <p>{ strings::SET_LEAD }</p>
-            <p class="quiet">{ strings::SOLUTIONS_ARE_PUBLIC }</p>
+            <p class="quiet">
+                { strings::SOLUTIONS_ARE_PUBLIC }
+                <a href={site::file_url("about.html#own-problems")}>{ strings::WRITE_YOUR_OWN }</a>{ "." }
+            </p>
             <label class="homework-field">
                 { strings::TITLE }
                 <input type="text" dir="auto" maxlength={LONGEST_NAME.to_string()} placeholder={strings::HOMEWORK} {value} oninput={move |event| title.set(typed(event))} />
@@ -57,7 +61,7 @@ pub fn Picker(PickerProps { catalogue, linked }: &PickerProps) -> Html {
             </label>
             <div class="homework-columns">
                 <section class="homework-box homework-link" aria-label={strings::YOUR_ASSIGNMENT}>
-                    <p role="status">{ strings::ticked(count) }</p>
+                    <p role="status">{ strings::ticked(count, minutes) }</p>
                     if !warnings.is_empty() {
                         <p class="note" role="alert">{ warnings.join(" ") }{ " " }{ strings::SET_APART }</p>
                     }
@@ -109,7 +113,7 @@ fn offers(offers: &[Offer], ticked: &UseStateHandle<Vec<String>>) -> Html {
                 <label>
                     <input type="checkbox" {checked} {onchange} />
                     <strong>{ with_code(&offer.title) }</strong>
-                    <span class="quiet">{ with_code(&offer.about) }</span>
+                    <span class="quiet">{ with_code(&offer.about) }{ format!(" About {} min.", offer.minutes) }</span>
                 </label>
                 <a href={site::file_url(&offer.address)} target="_blank" aria-label={strings::open_task(&offer.title)}>{ strings::OPEN }</a>
             </div>

@@ -115,6 +115,8 @@ pub(super) struct ClientOptions {
     pub(super) counts_holds: bool,
     /// The requested session timeout.
     pub(super) timeout: Micros,
+    /// Each client tries another server first.
+    pub(super) spreads: bool,
     /// The longest backoff before trying the next server.
     pub(super) backoff: Micros,
     /// The client expires its own session after four thirds of the timeout.
@@ -165,6 +167,7 @@ impl ClientOptions {
             awaits_missing: word("lock.await") == "wait",
             counts_holds: word("lock.holds") == "count",
             timeout: settings.duration("session.timeout"),
+            spreads: settings.choice("session.server") == "own",
             backoff: settings.duration("session.backoff"),
             expires_itself: word("zookeeper.version") == "zookeeper-3.9.3",
         }

@@ -145,7 +145,8 @@ impl Handle {
     /// Opens the handle. Each client starts at a different server, in lane order. Real clients
     /// shuffle their server list.
     pub(super) fn open(&mut self, cx: &mut ClientCx) {
-        self.at = usize::from(cx.me().0) % self.servers.len().max(1);
+        let count = self.servers.len().max(1);
+        self.at = if self.options.spreads { usize::from(cx.me().0) % count } else { count - 1 };
         self.last = self.at;
         self.begin(cx);
     }

@@ -5,13 +5,14 @@ use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::MsgId;
 
 /// What a message asks for or answers. `None` if its own label is plain enough.
-pub(super) fn plain_label(run: &Run, id: MsgId) -> Option<&'static str> {
-    run.label(id)?;
+pub fn plain_label(run: &Run, id: MsgId) -> Option<&'static str> {
+    let label = run.label(id)?;
     let (record, message) = (&run.record, run.record.message(id));
     let sending = record.event(record.sending(id));
     if run.names().node(message.from).kind == NodeKind::Client {
         return match ask_of(run, id)? {
             Ask::Acquire if run.names().deployment.is_independent() => Some("lock"),
+            Ask::Acquire | Ask::Enter => Some("join"),
             Ask::Release if follows_failed_attempt(run, id) => Some("clean up"),
             Ask::Release => Some("unlock"),
             Ask::List => Some("list"),
@@ -21,7 +22,7 @@ pub(super) fn plain_label(run: &Run, id: MsgId) -> Option<&'static str> {
     }
     let cause = sending.causes.iter().next().and_then(|cause| record.event(cause).note());
     match sending.note().or(cause) {
-        Some(Testimony::Wake(..)) => return Some("it is gone"),
+        Some(Testimony::Wake(..)) if message.body.request == 0 => return Some("it is gone"),
         Some(Testimony::Watched { .. }) => return Some("OK"),
         _ => {}
     }
@@ -30,6 +31,9 @@ pub(super) fn plain_label(run: &Run, id: MsgId) -> Option<&'static str> {
             && request.body.request == message.body.request
     })?;
     match ask_of(run, MsgId(request as u32))? {
+        Ask::Release if matches!(cause, Some(Testimony::Refuse(..))) || label.gloss == "0" => {
+            Some("too late")
+        }
         Ask::Release => Some("done"),
         _ => matches!(cause, Some(Testimony::Decline(..))).then_some("taken"),
     }
