@@ -15,7 +15,7 @@ use crate::support::usual_or_full;
 const NOT_REFERENCES: &str = "id name title lead hook button learned about text says why story \
     answer points weak rule columns meaning belief truth question fails summary case advice \
     examples synonyms entry system repository protected means pause crash partition clock check \
-    monitored may parameter";
+    monitored may parameter slide";
 
 /// In these tables, the keys refer to names.
 const KEYS_ARE_NAMES: &str = "pictures software hints when starts settings";
