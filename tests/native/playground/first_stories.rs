@@ -291,6 +291,9 @@ fn one_press_tries_the_same_pause_on_another_lock() {
         assert!(tried.play.state.stage.view() == View::Timing);
         let fenced = Learner::of(other.with_pause_of(rejected).unwrap());
         assert!(fenced.play.is_checking() && !fenced.run().judgement.verdict.harmed());
+        // On Redlock this pause ends before B writes, so the version check has nothing against A.
+        let words = fenced.words();
+        assert!(tab == REDLOCK || words.contains("stale write is rejected"), "{words}");
     }
 }
 
