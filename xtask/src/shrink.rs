@@ -7,7 +7,7 @@ use crate::prerequisites;
 use crate::profile::Profile;
 use crate::workspace::{program, root, run};
 
-const WASM_OPT: [&str; 7] = [
+const WASM_OPT: [&str; 8] = [
     // Small additions become the offsets of loads and stores. The first kilobyte is the far end of
     // the stack, so no valid address wraps around.
     "--low-memory-unused",
@@ -20,6 +20,8 @@ const WASM_OPT: [&str; 7] = [
     "--skip-pass=inlining-optimizing",
     // A repeated expression compresses better than a local that holds its value.
     "--skip-pass=local-cse",
+    // So do two similar functions, compared with one that takes their difference as a parameter.
+    "--skip-pass=merge-similar-functions",
 ];
 
 /// Optimises the module with this name.

@@ -3,6 +3,7 @@
 mod archive;
 mod chunks;
 mod function_order;
+mod import_names;
 
 use std::error::Error;
 use std::fs;
@@ -18,7 +19,7 @@ type Outcome = Result<(), Box<dyn Error>>;
 const USAGE: &str = "expected one of
   split MODULE MAIN FOLDER    cuts a module into its main part and a folder of chunks
   sort FOLDER                 sorts the functions of its modules, and drops their custom sections
-  pack FOLDER                 does the same, and joins the small modules
+  pack FOLDER                 does the same, shortens the names of imports, and joins the small modules
   sizes FOLDER FILE...        prints the size of each file after gzip
   zip ARCHIVE FOLDER FILE...  writes an archive of these files";
 
@@ -29,9 +30,7 @@ fn main() -> ExitCode {
             chunks::split(module.as_ref(), main.as_ref(), folder.as_ref())
         }
         ["sort", folder] => sort(folder.as_ref()),
-        ["pack", folder] => {
-            sort(folder.as_ref()).and_then(|()| chunks::pack_small(folder.as_ref()))
-        }
+        ["pack", folder] => pack(folder.as_ref()),
         ["sizes", folder, ref files @ ..] => sizes(folder.as_ref(), files),
         ["zip", archive, folder, ref files @ ..] => {
             archive::write(archive.as_ref(), folder.as_ref(), files)
@@ -53,6 +52,15 @@ fn sort(folder: &Path) -> Outcome {
         fs::write(&path, function_order::sorted(&fs::read(&path)?)?)?;
     }
     Ok(())
+}
+
+fn pack(folder: &Path) -> Outcome {
+    let [module, bindings] = ["lockscope_bg.wasm", "lockscope.js"].map(|name| folder.join(name));
+    let short = import_names::shortened(&fs::read(&module)?, fs::read_to_string(&bindings)?)?;
+    fs::write(module, short.0)?;
+    fs::write(bindings, short.1)?;
+    sort(folder)?;
+    chunks::pack_small(folder)
 }
 
 fn sizes(folder: &Path, files: &[&str]) -> Outcome {
