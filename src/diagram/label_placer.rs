@@ -9,7 +9,7 @@ use crate::text_width::line_height;
 const ROW: i32 = 64;
 /// The penalty for crossing a line, in preference ranks. Dotted lines cost less because text stays
 /// legible.
-const CROSSING: i32 = 26;
+pub(crate) const CROSSING: i32 = 26;
 const DOTTED: i32 = 12;
 
 /// The occupied areas and lines of a picture.

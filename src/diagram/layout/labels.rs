@@ -3,7 +3,7 @@
 use lockscope_core::judge::Ballot;
 use lockscope_core::sim::{EventId, Micros, sort_by_key};
 
-use crate::label_placer::{LabelSpace, height, lines_in};
+use crate::label_placer::{CROSSING, LabelSpace, height, lines_in};
 use crate::palette::Role;
 use crate::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, seats_width};
 use crate::text_width::{FIGURES, LINE, SIZE, width, wrapped};
@@ -266,13 +266,14 @@ fn ends(track: &[Point], left: i32, right: i32) -> Option<(i32, i32)> {
 }
 
 /// Gives each label the best free slot. Returns the y coordinates of required labels that did not
-/// fit.
+/// fit. `drops_crossed` leaves out a label that several lines would cross, unless it names harm.
 pub(super) fn place_labels(
     mut labels: Vec<LabelRequest>,
     space: &mut LabelSpace,
     bands: &[Area],
     marks: &mut Vec<Mark>,
     time_of: &dyn Fn(i32) -> Micros,
+    drops_crossed: bool,
 ) -> Vec<i32> {
     sort_by_key(&mut labels, |w| (w.placement.priority, w.placement.y, w.event));
     let mut missing = Vec::new();
@@ -283,7 +284,12 @@ pub(super) fn place_labels(
             }
             continue;
         };
-        let crossed = space.crossings(&slot.claim()) > 0;
+        let crossings = space.crossings(&slot.claim());
+        let is_about_harm = matches!(request.role, Role::Stale | Role::Fenced);
+        if drops_crossed && crossings > CROSSING && !is_about_harm {
+            continue;
+        }
+        let crossed = crossings > 0;
         space.block(slot.claim());
         // Only the ink colour has enough contrast on a tinted band.
         let inside = bands.iter().any(|b| b.meets(&slot.area));

@@ -60,9 +60,10 @@ fn laid_out(run: &Run, width: i32, frozen: Option<(&Frozen, Micros)>) -> Picture
     let signs = signs(run);
     let mut extra = vec![0; scene.moments.len()];
     let knots = |extra: &[i32]| knots(&scene, HEADER + 22, extra, frozen);
+    let is_compared = frozen.is_some_and(|(_, edge)| edge == Micros(u64::MAX));
     for _ in 1..ROUNDS {
         let knots = knots(&extra);
-        let (picture, missing) = compose(run, &scene, &signs, width, knots);
+        let (picture, missing) = compose(run, &scene, &signs, width, knots, is_compared);
         if missing.is_empty() {
             return picture;
         }
@@ -73,7 +74,7 @@ fn laid_out(run: &Run, width: i32, frozen: Option<(&Frozen, Micros)>) -> Picture
             }
         }
     }
-    compose(run, &scene, &signs, width, knots(&extra)).0
+    compose(run, &scene, &signs, width, knots(&extra), is_compared).0
 }
 
 /// One layout pass. Also returns the y coordinates of the required labels that did not fit.
@@ -85,6 +86,7 @@ fn compose(
     signs: &[Sign],
     width: i32,
     knots: Vec<Knot>,
+    drops_crossed: bool,
 ) -> (Picture, Vec<i32>) {
     let mut composer = Composer::new(run, scene, width, knots);
     composer.lifelines();
@@ -107,7 +109,8 @@ fn compose(
     scene.flights.iter().for_each(|flight| composer.flight(flight, &arrow_ends));
     scene.bundles.iter().for_each(|bundle| composer.bundle(bundle));
     let Composer { mut picture, mut space, mut marks, labels, bands, left, .. } = composer;
-    let missing = place_labels(labels, &mut space, &bands, &mut marks, &|y| picture.time_of(y));
+    let time_of = |y| picture.time_of(y);
+    let missing = place_labels(labels, &mut space, &bands, &mut marks, &time_of, drops_crossed);
     ticks(run, scene, &picture, left, &mut marks);
     sort_by_key(&mut marks, |m| (m.shape.behaviour().layer, m.bounds.top, m.event));
     picture.marks = marks;

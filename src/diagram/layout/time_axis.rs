@@ -53,7 +53,8 @@ impl Frozen {
         Frozen { knots: kept }
     }
 
-    /// A common map for two pictures. Each interval gets the larger of its two heights.
+    /// A common map for two pictures. Each interval gets the larger of its two heights. Two
+    /// pictures are narrow, so a short one gets twice that, for the labels that cannot move aside.
     pub fn both(one: &Picture, other: &Picture) -> Frozen {
         let moments: Set<Micros> = one.knots.iter().chain(&other.knots).map(|k| k.at).collect();
         let mut knots: Vec<Knot> = Vec::new();
@@ -62,7 +63,8 @@ impl Frozen {
                 None => one.y_of(at).max(other.y_of(at)),
                 Some(last) => {
                     let room = |picture: &Picture| picture.y_of(at) - picture.y_of(last.at);
-                    last.y + room(one).max(room(other))
+                    let room = room(one).max(room(other));
+                    last.y + room.max(WIDE_HOP.min(2 * room))
                 }
             };
             knots.push(Knot { at, y });
