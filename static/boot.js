@@ -5,7 +5,7 @@
 
 import { followPlans, turnPlan } from "./class-plan.js";
 import { keepStillInFrame } from "./frame.js";
-import { fetchChunk, fetchFile, loadWorkbenchStyle, logIfUnexpected, startProgram } from "./loader.js";
+import { fetchChunk, fetchFile, loadStyle, logIfUnexpected, startProgram } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { showPanic } from "./panic.js";
 import { begin, counted, end } from "./pending.js";
@@ -47,11 +47,32 @@ function programRoute() {
   return placeInText() || isMissing ? "" : currentRoute();
 }
 
+const header = document.querySelector(".top");
+const foldHeader = (isFolded) => header.classList.toggle("is-folded", isFolded);
+
+/** Whether the first slide's main button was pressed while the program loaded. */
+let hasFirstPress = false;
+
+function takeFirstPress() {
+  const wasPressed = hasFirstPress;
+  hasFirstPress = false;
+  return wasPressed;
+}
+
+/** Space and a clicker press the first slide's main button, as they press the program's. */
+function pressByKey(event) {
+  const button = document.querySelector(".opening:not(.is-linked) .main-button");
+  if (!button?.offsetParent || event.target !== document.body || ![" ", "PageDown"].includes(event.key)) return;
+  event.preventDefault();
+  button.click();
+}
+
 function showApp() {
   // The address may have changed while the program opened the lesson.
   if (!lessonOf(programRoute())) return;
   // A stalled download has arrived after all.
   document.documentElement.classList.remove("without-program");
+  hasFirstPress = staticPart.querySelector("#pressed:popover-open") !== null;
   staticPart.querySelector(".opening")?.remove();
   staticPart.remove();
   app.hidden = false;
@@ -61,6 +82,7 @@ function showApp() {
 function showStaticPart() {
   app.hidden = true;
   document.documentElement.classList.remove("shows-app");
+  if (built.lesson) foldHeader(false);
   if (staticPart.isConnected) return;
   app.before(staticPart);
   placeInText()?.scrollIntoView();
@@ -86,11 +108,13 @@ function follow() {
     if (built.playground) startProgram([built.playground, ...chunks], listed(built.stageChunks));
   } else if (lesson.id === built.lesson && !lesson.isOwnFile) {
     // The static part stays until the program has opened the lesson.
-    startProgram([...isBuilt(lesson.id) ? [lessonFile(lesson.id)] : [], ...chunks], listed(built.story));
+    startProgram([...isBuilt(lesson.id) ? [lessonFile(lesson.id)] : [], ...chunks]);
   } else if (built.lesson) {
     startProgram([]);
   } else {
     if (!lesson.isOwnFile) askFor(lesson.id);
+    // Without these rules, the lesson is only less tidy.
+    counted("style", loadStyle(built.storyStyle)).catch(() => {});
     showApp();
     startProgram([]);
   }
@@ -142,8 +166,9 @@ globalThis.lockscope = {
   route: programRoute,
   fetchLesson,
   fetchPlayground: (edition) => fetchFile(edition ? `playground.${edition}.json` : built.playground),
+  loadWorkbenchStyle: () => loadStyle(built.style),
   savePicture: async (name) => (await counted("picture", import("./picture.js"))).savePicture(name),
-  urlOf, visit, turnPlan, isBuilt, fileUrl, showApp, printStatic, showPanic, loadWorkbenchStyle, findTerms, begin, end,
+  urlOf, visit, turnPlan, isBuilt, fileUrl, showApp, foldHeader, takeFirstPress, printStatic, showPanic, findTerms, begin, end,
   siteStorage, canStore, currentStudent, students, switchStudent, lookAtStudent, removeStudent,
   isDone, markDone, forgetDone, wasShown, markShown, notePlace,
   author: () => history.state?.by,
@@ -160,6 +185,9 @@ keepStillInFrame();
 addEventListener("keydown", () => document.documentElement.classList.add("uses-keys"), { capture: true, once: true });
 // The still picture shows the first part, which would mislead a reader who is on the way to another.
 staticPart.querySelector(".opening")?.classList.toggle("is-elsewhere", /[#&](part|level)=/.test(location.hash));
+// A link to a run or a moment has another main button, which only the program knows.
+staticPart.querySelector(".opening")?.classList.toggle("is-linked", /[#&](?!present=)\w+=/.test(location.hash));
+addEventListener("keydown", pressByKey);
 followStageButtons();
 followPlans(visit);
 explainTerms();

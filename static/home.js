@@ -311,6 +311,7 @@ function showView(view) {
   // The header has no link for the cases or the summary, which belong to the course.
   const area = [CASES, SUMMARY].some((route) => views.get(route) === view) ? courseView : view;
   for (const link of header.querySelectorAll("nav a")) link.ariaCurrent = (link.hash === COURSE ? courseView : views.get(link.hash)) === area ? "page" : null;
+  header.classList.toggle("is-folded", view.querySelector("#playground") !== null);
   header.classList.toggle("is-searching", view === views.get(SEARCH));
   document.title = view === views.get(FRONT) ? siteTitle : `${view.querySelector("h1").textContent} · ${siteTitle}`;
 }

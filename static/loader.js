@@ -92,19 +92,22 @@ export async function fetchChunk(url) {
   return asModule(WebAssembly.Module.customSections(await packs.get(file), section)[0]);
 }
 
-let workbenchStyle;
+/** The style sheets that have been added, by their files. */
+const styles = new Map();
 
-/** Adds the style sheet of the workbench, once. After a failure, the next call tries again. */
-export function loadWorkbenchStyle() {
-  workbenchStyle ??= new Promise((onload, reject) => {
-    const onerror = ({ target }) => {
-      target.remove();
-      workbenchStyle = undefined;
-      reject(new Error("The workbench's style did not arrive."));
-    };
-    document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: fileUrl(built.style), onload, onerror }));
-  });
-  return workbenchStyle;
+/** Adds a style sheet, once. After a failure, the next call tries again. */
+export function loadStyle(file) {
+  if (!styles.has(file)) {
+    styles.set(file, new Promise((onload, reject) => {
+      const onerror = ({ target }) => {
+        target.remove();
+        styles.delete(file);
+        reject(new Error(`${file} did not arrive.`));
+      };
+      document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: fileUrl(file), onload, onerror }));
+    }));
+  }
+  return styles.get(file);
 }
 
 /** The start of the program, once it has begun. */
@@ -115,7 +118,7 @@ export async function loadAhead(more = []) {
   if (!canStart) return;
   const load = (file) => counted("loading ahead", request(fileUrl(file), "low").then((response) => response.blob()));
   await (started ?? Promise.allSettled([built.wasm, ...built.modules.split(" ")].map(load)));
-  await Promise.allSettled([...listed(built.lessonStyle), ...listed(built.story), ...more].map(load));
+  await Promise.allSettled([...listed(built.lessonStyle), ...more].map(load));
 }
 
 // ---- Progress ------------------------------------------------------------------------------------------------------

@@ -2,10 +2,11 @@
 //
 // The address lists the round's questions in `?ask=`, so a reload keeps them, and a class can share them.
 
-import { loadWorkbenchStyle } from "./loader.js";
+import { loadStyle } from "./loader.js";
 import { keepFullRound, keepLastRound, keepPlace, lastRound } from "./progress.js";
 import { QUIZ, ROUND, drawRound } from "./revision-rules.js";
 import { ideasOfRound, loadLearner } from "./revision.js";
+import { built } from "./site.js";
 
 /** @import { Instance } from "./revision-rules.js" */
 
@@ -57,7 +58,7 @@ export async function roundOf(bank) {
   if (!bank.ok) return bank;
   // The quiz's rules are in that sheet, so that no lesson waits for them.
   document.documentElement.classList.add("in-quiz");
-  await loadWorkbenchStyle();
+  await loadStyle(built.style);
   /** @type {{ round: { hook: string }, instances: Instance[], main: string[] }} */
   const { round, instances, main } = await bank.json();
   const wanted = [...new Set(new URLSearchParams(location.search).get("ask")?.match(/[0-9a-f]+/g))];

@@ -13,9 +13,9 @@ use lockscope_narrate::{Ledger, Tone};
 
 use crate::caption::{Caption, Situation, restates_a_fault};
 use crate::conclusion::{Conclusion, conclusion};
+use crate::deed_target::DeedTarget;
 use crate::hand::Act;
 use crate::markup::{self, Options};
-use crate::offer::Offer;
 use crate::remarks::fault_words::{self, FaultWords};
 use crate::remarks::{self, Remark};
 use crate::scene::{Belief, Reading, Scene};
@@ -122,9 +122,15 @@ impl Cluster {
         Some((press.act, press.verb))
     }
 
-    /// The button for a deed that adds these edits. `on` is the id of the node that it stands on.
-    pub fn offer(&self, words: &str, on: Option<&str>, added: &[&Edit]) -> Option<Offer> {
-        Offer::of(&self.run, &self.tiers, words, on, added)
+    /// What a deed concerns that adds these edits. `on` is the id of the node that its author names.
+    pub fn deed_target(&self, on: Option<&str>, added: &[&Edit]) -> Option<DeedTarget> {
+        DeedTarget::of(&self.run, &self.tiers, on, added)
+    }
+
+    /// The class of a frame whose cluster has more rows than a phone's usual picture has room for.
+    pub fn height_class(&self) -> Option<&'static str> {
+        let has_many_cards = !self.tiers.is_crowd && self.tiers.rows[self.tiers.clients].len() > 3;
+        has_many_cards.then_some(if self.tiers.group.is_empty() { "is-high" } else { "is-higher" })
     }
 
     /// How things stand at a moment.

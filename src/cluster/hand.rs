@@ -61,8 +61,6 @@ pub enum Act {
     Menu(ProcId),
     /// Opens the form with a node's rarer faults. It changes no edit by itself.
     MoreFaults(ProcId),
-    /// Does the deed that the lesson offers. It changes no edit by itself.
-    Deed,
 }
 
 /// The acts on one node, with their words in `data-act`.
@@ -85,7 +83,6 @@ impl Act {
     /// The value of the attribute `data-act`.
     pub fn text(self) -> String {
         let (word, one, other) = match self {
-            Act::Deed => ("deed", 0, 0),
             Act::AtRow { .. } => ("row", 0, 0),
             Act::HealAll => ("heal-all", 0, 0),
             Act::Partition(side) => ("partition", side.0, 0),
@@ -119,7 +116,6 @@ impl Act {
         let [one, other] = [words.next()?, words.next()?].map(|number| number.parse::<u32>().ok());
         let (message, node, other) = (MsgId(one?), ProcId(one? as u16), ProcId(other? as u16));
         Some(match word {
-            "deed" => Act::Deed,
             "heal-all" => Act::HealAll,
             "partition" => Act::Partition(Side(one?)),
             "cut" => Act::Cut(node, other),
@@ -214,7 +210,7 @@ impl Act {
                 format!("at {at} cut {}", links(run, &own, &rest)?)
             }
             Act::Wake(_) | Act::Deliver(_) | Act::Reboot(_) | Act::HealAll => return None,
-            Act::Choose(_) | Act::Menu(_) | Act::MoreFaults(_) | Act::Deed => return None,
+            Act::Choose(_) | Act::Menu(_) | Act::MoreFaults(_) => return None,
         })
     }
 }

@@ -52,7 +52,7 @@ pub use file::{
 };
 pub use misconception::{MISCONCEPTIONS, misconception, mistaken_belief};
 pub use model::{Card, Class, Defence, Lesson, NextLesson};
-pub use packed::{pack, unpack, unpack_without_terms};
+pub use packed::{pack, unpack, unpack_in_page};
 pub use position::{SourcePosition, SourceText};
 pub use race::{FaultScript, RACE_VIEW, Race};
 pub use real_server::{RealServer, Typed};

@@ -4,6 +4,7 @@
 //! and every list, table, option and flag has a default.
 
 use lockscope_narrate::SharedTerms;
+use serde::de::DeserializeOwned;
 
 use super::model::Lesson;
 
@@ -18,13 +19,15 @@ pub fn pack(lesson: &Lesson) -> String {
 /// # Errors
 /// The text has an unexpected value. The message says where, and what was expected.
 pub fn unpack(text: &str) -> Result<Lesson, String> {
-    Ok(Lesson { story_terms: SharedTerms::unpack(text), ..unpack_without_terms(text)? })
+    let lesson = serde_json::from_str(text).map_err(|error| error.to_string())?;
+    Ok(Lesson { story_terms: SharedTerms::unpack(text), ..lesson })
 }
 
-/// [`unpack`] for the page, which reads the terms once their code has loaded.
+/// Parses a packed lesson, or JSON around one, in the page. A lesson's terms are left out, because
+/// their code loads later. This parser is smaller than `serde_json`, and says less about a mistake.
 ///
 /// # Errors
-/// As for [`unpack`].
-pub fn unpack_without_terms(text: &str) -> Result<Lesson, String> {
-    serde_json::from_str(text).map_err(|error| error.to_string())
+/// The text has an unexpected value.
+pub fn unpack_in_page<T: DeserializeOwned>(text: &str) -> Result<T, String> {
+    serde_json_wasm::from_str(text).map_err(|error| error.to_string())
 }

@@ -110,8 +110,8 @@ impl Playground {
 
     /// Reads what [`Playground::pack`] has written.
     pub fn unpack(text: &str) -> Option<Playground> {
-        let Packed { scenarios } = serde_json::from_str(text).ok()?;
-        Some(Playground { lesson: lesson::unpack_without_terms(text).ok()?, scenarios })
+        let Packed { scenarios } = lesson::unpack_in_page(text).ok()?;
+        Some(Playground { lesson: lesson::unpack_in_page(text).ok()?, scenarios })
     }
 
     /// The name and the title of each scenario of a tab.

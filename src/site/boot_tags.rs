@@ -337,7 +337,6 @@ fn boot_script(
         .with("data-wasm", &program.wasm)
         // Content-Length counts compressed bytes, so the progress bar needs to be told.
         .with("data-bytes", files.get(&program.wasm).map_or(0, Vec::len))
-        .with("data-story", program.story_files().join(" "))
         .with("data-reader", &program.reader)
         .with("data-sweeper", &program.sweeper)
         .with("data-style", versioned("workbench.css", files)?)
@@ -349,7 +348,8 @@ fn boot_script(
             "data-exercise-chunks",
             Vec::from_iter(program.files_of([WORKBENCH].into_iter())).join(" "),
         );
-        return Ok(tag.with("data-lesson-style", versioned("style.css", files)?));
+        let tag = tag.with("data-story-style", versioned(style_sheet::STORY, files)?);
+        return Ok(tag.with("data-lesson-style", versioned(style_sheet::LESSON_PAGES, files)?));
     };
     let chunks = Vec::from_iter(page.chunks.iter().copied()).join(" ");
     tag = tag.with("data-lesson", &page.id).with("data-chunks", chunks);

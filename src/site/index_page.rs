@@ -16,10 +16,7 @@ pub fn add(
     playground: Option<&Play>,
     files: &mut Files,
 ) -> Result<(), String> {
-    // Later rules win: the stage's over the start page's, and the playground's over both.
-    let mut sheet = files.remove(style_sheet::HOME).unwrap_or_default();
-    sheet.extend(files.get("style.css").into_iter().flatten());
-    sheet.extend(files.remove(style_sheet::PLAYGROUND).unwrap_or_default());
+    let sheet = files.remove(style_sheet::HOME).unwrap_or_default();
     let template = String::from_utf8_lossy(files.get(PAGE).map_or(&[], Vec::as_slice));
     let or = |own: &Option<String>, usual| escape(own.as_deref().unwrap_or(usual));
     let about = "Lockscope shows why a distributed lock is not a mutex: a deterministic simulation \
@@ -31,7 +28,7 @@ pub fn add(
         ("style", style),
         ("views", pages::start_page_of(course, areas, playground)),
         ("footer links", areas.footer()),
-        ("header", pages::header::header("")),
+        ("header", pages::header::header("", playground.is_some())),
         ("title", or(&course.title, "Lockscope")),
         ("preview title", or(&course.title, "Lockscope: break a distributed lock")),
         ("description", or(&course.lead, about)),

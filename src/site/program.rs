@@ -36,7 +36,7 @@ pub struct Program {
 }
 
 impl Program {
-    /// The files that a lesson needs besides the main module and the story, without repetition.
+    /// The files that a lesson needs besides the main module, without repetition.
     pub fn chunks_of(&self, lesson: &Lesson) -> BTreeSet<&str> {
         // The workbench's chunk has the race's page and the sandbox.
         let needs_workbench = lesson.race.is_some() || lesson.id == SANDBOX;
@@ -53,11 +53,6 @@ impl Program {
             .flatten()
             .map(String::as_str)
             .collect()
-    }
-
-    /// The files with the views of every lesson.
-    pub fn story_files(&self) -> &[String] {
-        self.chunks.get("story").map_or(&[], Vec::as_slice)
     }
 
     /// The chunk files with the code that simulates the start page's first run.

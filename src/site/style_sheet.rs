@@ -1,52 +1,69 @@
-//! Joins the files of `static/style/` into `style.css`, and fills in its colours and layouts.
-//! Those of `static/style/workbench/` become `workbench.css`, which loads with the workbench or
-//! the timing diagram.
-//! Those of `static/style/tools/` become `tools.css`, which only the tools' pages load.
-//! Those of `static/style/article/` become `article.css`, for the article and its figures.
-//! `home.css` and those of `static/style/playground/` stay apart, because only the start page needs them.
+//! Joins the files of `static/style/` into the site's sheets, and fills in their colours and layouts.
+//! A browser tries every rule that it has, so each kind of page gets only the parts that it uses.
 
 use lockscope_diagram::palette::{DARK, LIGHT, PRINT, Palette, Role};
 use lockscope_state::page::layout::Layout;
 
 use crate::files::Files;
 
-/// The rules that only the start page has. That page takes them out of the site's files.
+/// The sheet of the pages in `lessons/`.
+pub const LESSON_PAGES: &str = "style.css";
+/// The sheet of the pages that are only read.
+pub const READING: &str = "reading.css";
+/// The rules that the start page has inside it. That page takes them out of the site's files.
 pub const HOME: &str = "home.css";
-pub const PLAYGROUND: &str = "playground.css";
+/// What the start page lacks for a lesson without a page of its own.
+pub const STORY: &str = "story.css";
 /// The rules that only the tools' pages load.
 pub const TOOLS: &str = "tools.css";
 /// The rules of the article and its figures.
 pub const ARTICLE: &str = "article.css";
-/// The subset of `style.css` that pictures need. An embedded figure loads it instead of
-/// `style.css`.
+/// The sheet of the articles and of an embedded figure. Both load [`ARTICLE`] too.
 pub const PICTURES: &str = "pictures.css";
-const PICTURE_PARTS: [&str; 7] =
-    ["tokens.css", "fonts.css", "base.css", "controls.css", "diagram.css", "stage.css", "cluster/"];
-/// The subset that the page for a wrong address has inside it.
+/// The rules that the page for a wrong address has inside it.
 pub const NOT_FOUND: &str = "not-found.css";
-const NOT_FOUND_PARTS: [&str; 5] =
-    ["tokens.css", "base.css", "controls.css", "header.css", "plain_page.css"];
+
+/// The names of files and folders in `static/style/`, in groups.
+const PAGE: &str = "tokens base controls header plain_page";
+const PICTURE: &str = "fonts diagram stage cluster documents";
+const STAGE: &str = "frame algorithm timeline row_menu terms opening slides iframe files";
+const WORDS: &str = "story exercises";
+const SLIDES: &str = "lesson_page prediction summary class race";
+
+/// Each sheet with its parts.
+const SHEETS: [(&str, &[&str]); 9] = [
+    (LESSON_PAGES, &[PAGE, PICTURE, STAGE, "stage_alone", WORDS, SLIDES]),
+    (HOME, &["home playground", PAGE, PICTURE, STAGE, "stage_alone"]),
+    (STORY, &[WORDS, SLIDES]),
+    (READING, &[PAGE, PICTURE, WORDS, "algorithm evidence help"]),
+    (PICTURES, &[PAGE, PICTURE, "stage_alone"]),
+    (NOT_FOUND, &[PAGE]),
+    (TOOLS, &["tools"]),
+    (ARTICLE, &["band article"]),
+    // It loads with the workbench or the timing diagram.
+    ("workbench.css", &["band workbench help"]),
+];
 
 /// Replaces the parts in `files` with the sheets. Pages link to them by their hash, so this comes first.
 pub fn join(files: &mut Files) -> Result<(), String> {
     name_layouts(files);
-    // The timing diagram and the articles need the outcome band's rules. The first lesson does not,
-    // so they go into those two sheets instead of `style.css`.
-    if let Some(band) = files.remove("style/band.css") {
-        files.insert("style/workbench/band.css".into(), band.clone());
-        files.insert("style/article/band.css".into(), band);
+    let is_in = |groups: &[&str], name: &str| {
+        groups.iter().flat_map(|group| group.split(' ')).any(|part| Some(part) == part_of(name))
+    };
+    let is_left_out = |name: &&String| SHEETS.iter().all(|(_, groups)| !is_in(groups, name));
+    if let Some(name) = files.keys().filter(|name| part_of(name).is_some()).find(is_left_out) {
+        return Err(format!("static/{name} is in no sheet of src/site/style_sheet.rs."));
     }
-    join_folder("style/workbench/", "workbench.css", files)?;
-    join_folder("style/tools/", TOOLS, files)?;
-    join_folder("style/article/", ARTICLE, files)?;
-    join_folder("style/home.css", HOME, files)?;
-    join_folder("style/playground/", PLAYGROUND, files)?;
-    for (sheet, parts) in [(PICTURES, &PICTURE_PARTS[..]), (NOT_FOUND, &NOT_FOUND_PARTS)] {
-        let is_part =
-            |name: &str| parts.iter().any(|part| name.starts_with(&format!("style/{part}")));
-        files.insert(sheet.into(), sheet_of(is_part, files)?);
+    for (sheet, groups) in SHEETS {
+        files.insert(sheet.into(), sheet_of(|name| is_in(groups, name), files)?);
     }
-    join_folder("style/", "style.css", files)
+    files.retain(|name, _| part_of(name).is_none());
+    Ok(())
+}
+
+/// `frame` for `style/frame/1_regions.css`, and `base` for `style/base.css`.
+fn part_of(name: &str) -> Option<&str> {
+    name.strip_prefix("style/")?.split(['/', '.']).next()
 }
 
 /// Replaces each layout's name, such as `(--phone)`, with its media query.
@@ -58,13 +75,6 @@ fn name_layouts(files: &mut Files) {
         }
         *bytes = sheet.into_bytes();
     }
-}
-
-fn join_folder(folder: &str, joined: &str, files: &mut Files) -> Result<(), String> {
-    let sheet = sheet_of(|name| name.starts_with(folder), files)?;
-    files.retain(|name, _| !name.starts_with(folder));
-    files.insert(joined.into(), sheet);
-    Ok(())
 }
 
 /// Concatenates the matching files in cascade order, removing comments and filling in colours.
@@ -89,12 +99,14 @@ fn without_comments(sheet: &str) -> String {
 /// Later rules win. So the shared rules come first, and the rules for print come last.
 fn rank(name: &str) -> u8 {
     match name {
-        "style/tokens.css" => 0,
-        "style/base.css" | "style/tools/page.css" | "style/article/band.css" => 1,
-        "style/controls.css" => 2,
-        "style/documents.css" => 5,
-        _ if name.starts_with("style/frame/") => 3,
-        _ => 4,
+        "style/home.css" => 0,
+        "style/tokens.css" => 1,
+        "style/base.css" | "style/tools/page.css" | "style/band.css" => 2,
+        "style/controls.css" => 3,
+        _ if name.starts_with("style/frame/") => 4,
+        "style/documents.css" => 6,
+        _ if name.starts_with("style/playground/") => 7,
+        _ => 5,
     }
 }
 
@@ -133,19 +145,22 @@ mod tests {
 
     #[test]
     fn parts_are_joined_in_cascade_order_and_not_published() {
-        let order = ["tokens", "base", "controls", "added", "story", "documents"];
+        let order = ["tokens", "base", "controls", "story", "documents"];
         let mut files = Files::from(order.map(|name| (format!("style/{name}.css"), name.into())));
         files.insert("style/workbench/dialogs.css".into(), "/* a\n note */\n  later".into());
         files.insert("style/home.css".into(), "apart".into());
         files.extend(
             ["advisor", "page"].map(|name| (format!("style/tools/{name}.css"), name.into())),
         );
+        let mut with_unknown = files.clone();
         join(&mut files).unwrap();
         assert_eq!(files["tools.css"], b"page\nadvisor\n");
-        assert_eq!((files.len(), &files["workbench.css"][..]), (8, &b"later\n"[..]));
-        assert_eq!(files[HOME], b"apart\n");
-        assert_eq!(files[PICTURES], b"tokens\nbase\ncontrols\n");
+        assert_eq!((files.len(), &files["workbench.css"][..]), (9, &b"later\n"[..]));
+        assert_eq!(files[HOME], b"apart\ntokens\nbase\ncontrols\ndocuments\n");
+        assert_eq!(files[PICTURES], b"tokens\nbase\ncontrols\ndocuments\n");
         assert!(String::from_utf8_lossy(&files["style.css"]).lines().eq(order));
+        with_unknown.insert("style/added.css".into(), "added".into());
+        assert!(join(&mut with_unknown).unwrap_err().contains("static/style/added.css"));
     }
 
     fn between<'a>(text: &'a str, from: &str, to: &str) -> &'a str {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::files::{Files, versioned};
-use crate::pages::{FIGURE_PAGES, Shell};
+use crate::pages::{ARTICLE, FIGURE_PAGES, Shell, WALK_THROUGH};
 use crate::{parallel, style_sheet};
 
 type Writer = Box<dyn Fn(&Shell<'_>) -> Result<String, String> + Send + Sync>;
@@ -46,7 +46,12 @@ impl Unwritten {
 fn in_shell(path: &str, write: &Writer, files: &Files) -> Result<String, String> {
     let up = "../".repeat(path.matches('/').count());
     let address = |name| versioned(name, files).map(|address| format!("{up}{address}"));
-    let sheet = if path.starts_with(FIGURE_PAGES) { style_sheet::PICTURES } else { "style.css" };
+    let sheet = match path {
+        _ if path.starts_with("lessons/") => style_sheet::LESSON_PAGES,
+        _ if path.starts_with(FIGURE_PAGES) => style_sheet::PICTURES,
+        ARTICLE | WALK_THROUGH => style_sheet::PICTURES,
+        _ => style_sheet::READING,
+    };
     let (style, icon) = (address(sheet)?, address("favicon.svg")?);
     write(&Shell { style: &style, icon: &icon, home: &format!("{up}index.html") })
 }

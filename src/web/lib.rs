@@ -7,7 +7,6 @@ mod browser;
 mod view;
 
 pub use view::{
-    OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK, STORY_CHUNK,
-    SavedWorkChunk, StoryChunk, TIMING_CHUNK, TimingChunk, WORKBENCH_CHUNK, WorkbenchChunk, start,
-    start_in_chunks,
+    OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK,
+    SavedWorkChunk, TIMING_CHUNK, TimingChunk, WORKBENCH_CHUNK, WorkbenchChunk, start,
 };

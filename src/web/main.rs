@@ -1,8 +1,8 @@
 //! Starts the page.
 
 use lockscope_web::{
-    OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK, STORY_CHUNK,
-    SavedWorkChunk, StoryChunk, TIMING_CHUNK, TimingChunk, WORKBENCH_CHUNK, WorkbenchChunk,
+    OPENING_CHUNK, OpeningChunk, PLAYGROUND_CHUNK, PlaygroundChunk, SAVED_WORK_CHUNK,
+    SavedWorkChunk, TIMING_CHUNK, TimingChunk, WORKBENCH_CHUNK, WorkbenchChunk,
 };
 
 // Only release builds are split into chunks, and only they need the faster allocator.
@@ -26,7 +26,6 @@ macro_rules! chunk {
     };
 }
 
-chunk!(story, StoryChunk, STORY_CHUNK);
 chunk!(opening, OpeningChunk, OPENING_CHUNK);
 chunk!(playground, PlaygroundChunk, PLAYGROUND_CHUNK);
 chunk!(saved_work, SavedWorkChunk, SAVED_WORK_CHUNK);
@@ -34,8 +33,7 @@ chunk!(timing, TimingChunk, TIMING_CHUNK);
 chunk!(workbench, WorkbenchChunk, WORKBENCH_CHUNK);
 
 fn main() {
-    lockscope_web::start_in_chunks(
-        || Box::pin(async { story().await.ok() }),
+    lockscope_web::start(
         || Box::pin(async { workbench().await.ok() }),
         || Box::pin(async { opening().await.ok() }),
         || Box::pin(async { playground().await.ok() }),

@@ -147,7 +147,8 @@ const CHECKS = {
   },
 
   async "every dialog of the workbench"(visit) {
-    const tab = await visit(`${at("lost")}&workbench=1`);
+    const tab = await visit(at("lost"));
+    await showTools(tab);
     await checkOverlay(tab, tool(tab, "Add a fault"), () => button(dialog(tab), "More faults").click());
     await checkOverlay(tab, tool(tab, /^Compare with/));
     await showTools(tab, "Inspect");
@@ -245,7 +246,7 @@ async function tabThrough(tab, first) {
 for (const [size, options] of Object.entries(SIZES)) {
   test(`${size}: Tab passes the regions in order, and the focus is always in sight`, page(async ({ open }) => {
     const tab = await openToday(open, at("question.1"), options);
-    const brand = tab.getByRole("link", { name: "Lockscope" });
+    const brand = tab.locator(".top").locator(":is(.brand, .menu-button):visible").first();
     await focusIs(tab, "question");
     // Beside a question, the caption has no verdict to press.
     assert.deepEqual(await tabThrough(tab, brand), [".top", ".side-panel", ".stage", ".transport"]);
@@ -283,7 +284,7 @@ for (const [width, height] of [[390, 844], [320, 640], [844, 390], [640, 400]]) 
       // The rows above the picture, the verdict, and the rows of a program or table are 24 px high at least, and all else 44 px.
       const small = await tab.locator("button, select").evaluateAll((all) => all
         .filter((control) => control.checkVisibility() && !control.closest(".stage, .prose"))
-        .map((control) => [control.getBoundingClientRect(), control.ariaLabel ?? control.textContent, control.closest(".top, .previous, .verdict, .progress, .program, .knows")])
+        .map((control) => [control.getBoundingClientRect(), control.ariaLabel ?? control.textContent, control.closest(".top, .explore, .previous, .verdict, .progress, .program, .knows")])
         .filter(([box, , dense]) => box.height < (dense ? 24 : 43.5) || box.width < 24)
         .map(([box, name]) => `${name}: ${Math.round(box.width)}×${Math.round(box.height)}`));
       assert.deepEqual(small, [], view);

@@ -555,6 +555,7 @@ const IN_THE_STORY = [
     await device.press(button(verdict(tab), /^Lost update/));
     await tab.getByRole("region", { name: "The verdict in full" }).waitFor();
     await device.press(button(verdict(tab), /^Lost update/));
+    await device.press(button(tab, "Explore"));
     await device.toggle(tab.getByRole("switch", { name: "Reject stale writes" }));
     await reaches(tab, "rejected");
   }],
@@ -569,10 +570,11 @@ const IN_THE_STORY = [
     assert.equal(await hash(tab), healthy);
   }],
 
-  ["a deed is done on the thing itself", "outbox", async (device) => {
+  ["a client is paused without Explore", "redlock", async (device) => {
     const { tab } = device;
     const healthy = await hash(tab);
-    await device.press(tab.locator(".cluster .deed"));
+    await device.press(button(tab, "Faults of A"));
+    await device.press(tab.getByRole("menuitem", { name: "Pause A" }));
     await changes(tab, healthy);
   }],
 

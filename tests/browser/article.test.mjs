@@ -462,9 +462,11 @@ test("the start page's first screen and the search lead to the article", page(as
   for (const options of [{ viewport: { width: 360, height: 560 } }, LAPTOP]) {
     const tab = await openToday(open, "", options);
     await tab.locator(".play:not([data-still])").waitFor();
-    const { y, height } = await tab.getByRole("link", { name: /Read the article/ }).boundingBox();
+    if (options !== LAPTOP) await tab.getByRole("button", { name: "Menu" }).click();
+    const way = tab.getByRole("link", { name: options === LAPTOP ? /Read the article/ : /^Article$/ });
+    const { y, height } = await way.boundingBox();
     assert.ok(y + height <= options.viewport.height);
-    await tab.getByRole("link", { name: /Read the article/ }).click();
+    await way.click();
     await tab.getByRole("heading", { name: "Your Redis lock can lose money." }).waitFor();
   }
   const tab = await openToday(open, "#/search?q=validity+time");

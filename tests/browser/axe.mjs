@@ -86,13 +86,15 @@ async function findings([within, options, exemptions]) {
   const { axe } = globalThis;
   // The scroll shadow is a gradient, and axe-core measures no text on a gradient.
   // It takes a tool that is scrolled half under a sticky bar for a small one, and cannot measure words that lie there.
+  // So it does with a tool that a phone's words have scrolled out of their box.
   // Any page may be scrolled like that, because Playwright scrolls when it has to try a click again.
   // It knows that the stage cuts off the rest of a run only if the stage can scroll.
   // It takes the content of a section that is not laid out yet for an overlap.
   // The editor's field is transparent, because the lines behind it show its text.
   const plain = new CSSStyleSheet();
   plain.replaceSync(`.panel-body, .panel-steps, .problem-programs, .beside-editor, .problem-words { background-image: none !important; }
-    .top, .tool-foot, .history { position: static !important; }
+    .top, .tool-foot, .history, .panel-foot > *, .transport-buttons, .stage-frame::after { position: static !important; }
+    .narration { contain: none !important; }
     .editor textarea { color: inherit !important; }
     .stage-scroll > .picture { margin-block-end: 100vh; } .home section { content-visibility: visible !important; }`);
   document.adoptedStyleSheets.push(plain);

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
+import { PHONE } from "./lesson_page.mjs";
 import { page, running } from "./lib.mjs";
 import { address } from "./rest.mjs";
 import { main, openToday } from "./story.mjs";
@@ -40,6 +41,27 @@ test("each challenge opens the task that the list states, and a solution that wa
     await main(tab).getByText(/^Next: |^All challenges/).click();
   }
   await tab.getByText("0 of 12 solved").waitFor();
+}));
+
+test("a phone shows each challenge's hint, and after a miss the TTL's field too", page(async ({ open }) => {
+  const tab = await openToday(open, "#/challenges", { ...PHONE, viewport: { width: 390, height: 664 }, reducedMotion: "reduce" });
+  const isInSight = (control) => control.evaluate((own) => {
+    const { top, height } = own.getBoundingClientRect();
+    // A control has room around its words.
+    return top + height * 0.75 <= own.closest(".panel-body").getBoundingClientRect().bottom;
+  });
+  const links = await rows(tab).evaluateAll((all) => all.map((row) => row.href));
+  for (const link of links) {
+    await tab.goto(link);
+    assert.ok(await isInSight(tab.locator(".task .hint > summary")), link);
+  }
+  await tab.goto(links[3]);
+  const ttl = tab.getByLabel("TTL, seconds");
+  await ttl.fill("3");
+  await ttl.press("Enter");
+  await tab.getByRole("slider", { name: /position/i }).press("End");
+  await tab.getByText("Not reached yet.").first().waitFor();
+  assert.ok(await isInSight(ttl));
 }));
 
 test("the search finds a challenge by its name", page(async ({ open }) => {

@@ -19,7 +19,7 @@ const focused = (tab) => tab.evaluate(() => document.activeElement.ariaLabel);
 
 /** Opens a part, and lets time pass four times as fast. */
 async function openFast(open, address, options) {
-  const tab = await openToday(open, `#/lesson/${address}`, options);
+  const tab = await openToday(open, `#/lesson/${address}`, { explores: true, ...options });
   await cluster(tab).waitFor();
   for (const key of [".", "."]) await tab.keyboard.press(key);
   return tab;
@@ -57,8 +57,6 @@ test("the cluster is one Tab stop, and keys alone pause and wake", page(async ({
   const tab = await openFast(open, "redlock", { reducedMotion: "reduce" });
   await tab.locator(".picture-row").getByRole("button").last().focus();
   await tab.keyboard.press("Tab");
-  assert.equal(await focused(tab), "Crash two nodes", "the deed comes first");
-  await tab.keyboard.press("ArrowDown");
   assert.match(await focused(tab), / A$/);
   const step = await tab.locator(".stage").getAttribute("data-step");
   for (const [key, name] of [["Home", /Redis 1$/], ["End", /of Storage$/], ["ArrowUp", /^(Hold back|Pause B)/]]) {
@@ -103,7 +101,7 @@ test("servers, wires and messages react to a press, and Undo takes it back", pag
 }));
 
 test("stopping keeps the moment, and a cluster that stands draws no frames", page(async ({ open }) => {
-  const tab = await openToday(open, "#/lesson/redlock");
+  const tab = await openToday(open, "#/lesson/redlock", { explores: true });
   await hand(tab, "Pause A").click();
   await cluster(tab).getByText(/^paused [2-8]\./).waitFor();
   await tab.locator("#play.is-playing").click();

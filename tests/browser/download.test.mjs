@@ -11,7 +11,7 @@ import { compressingHost } from "./slow_line.mjs";
 import { eachSlide, nextSlide, reaches } from "./story.mjs";
 
 const LESSON = "lessons/break-it.html";
-const BUDGET_BYTES = 950_000;
+const BUDGET_BYTES = 900_000;
 const WORKBENCH = /split_workbench\.wasm$/;
 
 /** A site that holds some files back. `gate.state` is `"closed"` (404), `"open"`, or a promise that delays them. */
@@ -25,14 +25,14 @@ async function gated(t, files, state) {
   return { url: server.url, gate };
 }
 
-test("the first lesson downloads at most 950 kB, and no other system", page(async ({ open, t }) => {
+test("the first lesson downloads at most 900 kB, and no other system", page(async ({ open, t }) => {
   const host = await compressingHost(DIST);
   t.after(host.close);
   await host.drained(await open("lessons/lease-expiration.html", { url: host.url }));
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   t.diagnostic(`${bytes} bytes in ${host.sent.length} files`);
   assert.ok(bytes <= BUDGET_BYTES, `${bytes} bytes. Does the story call the workbench's code directly? ${JSON.stringify(host.sent)}`);
-  assert.deepEqual(host.sent.map(({ name }) => name).join().match(/split_\w+/g), ["split_story"]);
+  assert.deepEqual(host.sent.map(({ name }) => name).join().match(/split_\w+/g), null);
 }));
 
 test("keeping the first lesson for offline use takes only the worker's script and the page itself", page(async ({ open, t }) => {
@@ -42,7 +42,7 @@ test("keeping the first lesson for offline use takes only the worker's script an
   await isKept(tab);
   const names = host.sent.map(({ name }) => name);
   assert.deepEqual(names.filter((name, index) => names.indexOf(name) < index), ["lessons/lease-expiration.html"]);
-  assert.deepEqual(names.join().match(/split_\w+/g), ["split_story"]);
+  assert.deepEqual(names.join().match(/split_\w+/g), null);
 }));
 
 test("an embedded first lesson stays under 1 MB to its end", page(async ({ open, t }) => {
@@ -58,7 +58,7 @@ test("an embedded first lesson stays under 1 MB to its end", page(async ({ open,
 
 test("the workbench loads when the pointer reaches its switch, and not before", page(async ({ open, trouble, t }) => {
   const { url } = await gated(t, /^$/);
-  const tab = await open(LESSON, { url, reducedMotion: "reduce" });
+  const tab = await open(LESSON, { url, reducedMotion: "reduce", explores: true });
   await nextSlide(tab);
   await nextSlide(tab);
   assert.ok(!trouble.requests.some((request) => WORKBENCH.test(request)));
@@ -71,7 +71,7 @@ test("a visit to the start page without a press downloads at most 1.5 MB", page(
   const host = await compressingHost(DIST);
   t.after(host.close);
   const tab = await open("", { url: host.url, serviceWorkers: "allow" });
-  await tab.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("split_story.wasm")));
+  await tab.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => name.includes("style.css")));
   await isKept(tab);
   await host.drained(tab);
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
@@ -92,7 +92,7 @@ test("a lesson of another system requests few files, and each once", page(async 
   await open("lessons/zookeeper-recipe.html", { url });
   const files = trouble.requests.filter((request) => /\.(wasm|json)/.test(request));
   assert.deepEqual(files, [...new Set(files)]);
-  assert.deepEqual(files.join().match(/split_\w+/g), ["split_shapes", "split_zookeeper", "split_story"]);
+  assert.deepEqual(files.join().match(/split_\w+/g), ["split_shapes", "split_zookeeper"]);
   assert.ok(files.length <= 10, files.join("\n"));
 }));
 
@@ -129,7 +129,7 @@ test("the verdict's explanation waits for a slow workbench", page(async ({ open,
 test("a tool waits for a slow workbench, and the story goes on meanwhile", page(async ({ open, t }) => {
   let release;
   const { url } = await gated(t, WORKBENCH, new Promise((resolve) => { release = resolve; }));
-  const tab = await open(LESSON, { url, reducedMotion: "reduce", ignoring: ["workbench", "focus"] });
+  const tab = await open(LESSON, { url, reducedMotion: "reduce", ignoring: ["workbench", "focus"], explores: true });
   await tab.getByRole("switch", { name: "Workbench" }).click();
   await tab.getByRole("status").filter({ hasText: "Loading…" }).waitFor();
   await tab.keyboard.down("PageDown");
@@ -138,17 +138,12 @@ test("a tool waits for a slow workbench, and the story goes on meanwhile", page(
   await tab.getByRole("tab", { name: "Change" }).waitFor();
 }));
 
-for (const [what, files, words] of [
-  ["system", /(split_redlock|small_chunks)\.wasm$/, "servers of this lesson could not be loaded"],
-  ["story", /split_story\.wasm$/, "page could not be loaded"],
-]) {
-  test(`a missing ${what} is explained, and trying again opens the lesson`, page(async ({ open, trouble, t }) => {
-    const { url, gate } = await gated(t, files, "closed");
-    const tab = await open("lessons/redlock.html#part=majority", { url });
-    await tab.getByRole("alert").filter({ hasText: words }).waitFor();
-    gate.state = "open";
-    await button(tab, "Try again").click();
-    await reaches(tab, "majority");
-    trouble.errors.length = 0;
-  }));
-}
+test("a missing system is explained, and trying again opens the lesson", page(async ({ open, trouble, t }) => {
+  const { url, gate } = await gated(t, /(split_redlock|small_chunks)\.wasm$/, "closed");
+  const tab = await open("lessons/redlock.html#part=majority", { url });
+  await tab.getByRole("alert").filter({ hasText: "servers of this lesson could not be loaded" }).waitFor();
+  gate.state = "open";
+  await button(tab, "Try again").click();
+  await reaches(tab, "majority");
+  trouble.errors.length = 0;
+}));

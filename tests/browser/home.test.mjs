@@ -31,17 +31,21 @@ async function enterLesson(tab, target) {
   await tab.locator(".stage, #race").waitFor();
 }
 
-test("the playground leads down to the course, and the header stays unless the window is low", page(async ({ open }) => {
+test("the playground leads down to the course, and the header stays unless the window is small", page(async ({ open }) => {
   for (const viewport of SIZES) {
     const tab = await open("", { url, viewport });
-    await tab.getByRole("button", { name: "Course ↓" }).click();
+    // A phone's first screen has only the menu, in the row above its picture.
+    const isPhone = viewport.width < 640;
+    if (isPhone) await tab.getByRole("button", { name: "Menu" }).click();
+    await (isPhone ? tab.locator("#areas").getByRole("link", { name: "Course" }) : tab.getByRole("button", { name: "Course ↓" })).click();
+    await scrolled(tab);
     const { y, height } = await link(tab, FIRST_VISIT).boundingBox();
     assert.ok(y >= 0 && y + height <= viewport.height);
     await shot(tab, `home-${viewport.width}`);
     await tab.keyboard.press("Tab");
     assert.ok(await hasFocus(link(tab, FIRST_VISIT)));
     await cards(tab).last().scrollIntoViewIfNeeded();
-    assert.equal((await tab.getByRole("banner").boundingBox()).y === 0, viewport.height >= 512);
+    assert.equal((await tab.getByRole("banner").boundingBox()).y === 0, !isPhone && viewport.height >= 512);
     await tab.close();
   }
 }));

@@ -151,7 +151,7 @@ test("two sites on one origin keep their work apart, and both read what 0.2.0 ha
     await tab.goto(`${url}../${site}/${LESSON}`);
     await running(tab);
     await showTools(tab);
-    return [done, await tab.locator(".branch-name", { hasText: "client-b" }).count()];
+    return [done, await tab.locator(".branch-name", { hasText: "Client B" }).count()];
   }
   assert.deepEqual([await workAt("b", "Other"), await workAt("a", "Release 1")], [[0, 0], [1, 1]]);
 

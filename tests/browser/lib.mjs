@@ -63,6 +63,8 @@ export function seeds(usual, full = usual, { first = 0 } = {}) {
 
 /** The folders of the sites whose servers only serve files, by URL. Tests share profiles for these. */
 const plainSites = new Map();
+/** The URLs that serve the released lessons. */
+const releasedSites = new Set();
 
 /** The `Cache-Control` that docs/offline.md advises: a file with a hash in its address never changes. */
 export const caching = ({ url }) => (/\?v=|-[0-9a-f]{16}\//.test(url) ? "max-age=31536000, immutable" : "no-cache");
@@ -100,6 +102,7 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
   const close = async () => {
     // Another server may get this port.
     plainSites.delete(origin + SUB_PATH);
+    releasedSites.delete(origin + SUB_PATH);
     for (const spare of spareProfiles.filter(({ kind }) => kind.includes(origin + SUB_PATH))) {
       spareProfiles.splice(spareProfiles.indexOf(spare), 1);
       await spare.context.close();
@@ -108,6 +111,7 @@ export async function serveDist({ intercept, site = TESTED } = {}) {
     return new Promise((resolve) => server.close(resolve));
   };
   if (!intercept) plainSites.set(origin + SUB_PATH, site);
+  if (site === TESTED) releasedSites.add(origin + SUB_PATH);
   return { origin, url: origin + SUB_PATH, close };
 }
 
@@ -292,6 +296,15 @@ async function giveBack(profile) {
   spareProfiles.push(profile);
 }
 
+/** Runs in the page, and leaves it as a learner would who has once pressed *Explore*. */
+function turnOnExplore() {
+  try {
+    localStorage["lockscope.settings"] ??= "1 explore=on";
+  } catch {
+    // Some frames have no storage.
+  }
+}
+
 const USUAL = { viewport: { width: 1280, height: 800 }, colorScheme: "light", reducedMotion: "no-preference" };
 
 /** Splits the options of `open`. A new profile starts a renderer, so a tab takes every option that it can. */
@@ -309,7 +322,8 @@ function forProfileAndTab({ viewport, colorScheme, reducedMotion, permissions, .
  *
  * - `open(hash, options)`: opens the page in an empty profile and waits until the program runs (unless
  *   `options.started` is false); `options` are `viewport`, `colorScheme`, `reducedMotion`, `url` (of another server),
- *   `alsoAllow` (a second origin of the test), `ignoring` (names for `ignorePending`) and whatever else a Playwright context takes;
+ *   `alsoAllow` (a second origin of the test), `ignoring` (names for `ignorePending`), `explores` and whatever else a Playwright context takes.
+ *   The released lessons serve the tests of the tools, so on their site *Explore* is on unless `explores` is false;
  * - `trouble`: `errors`, `foreign` and `requests` so far. A test that provokes an error empties `trouble.errors`.
  */
 export function page(body) {
@@ -318,7 +332,7 @@ export function page(body) {
     const cleanUps = [];
     // One place for all profiles, so that a test may open the page more than once.
     const trouble = { errors: [], foreign: [], requests: [] };
-    const open = async (hash = "", { url, started = true, alsoAllow, ignoring = [], ...options } = {}) => {
+    const open = async (hash = "", { url, started = true, alsoAllow, ignoring = [], explores, ...options } = {}) => {
       url ??= (await sharedServer()).url;
       const [profileOptions, prepare] = forProfileAndTab(options);
       const profile = await emptyProfile(browser, url, profileOptions);
@@ -327,6 +341,7 @@ export function page(body) {
       const tab = await profile.context.newPage();
       ignorePending(tab, ...ignoring);
       await prepare(tab);
+      if (explores ?? releasedSites.has(url)) await tab.addInitScript(turnOnExplore);
       await tab.goto(url + addressOf(hash));
       if (started) await running(tab);
       return tab;

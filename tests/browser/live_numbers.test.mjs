@@ -103,12 +103,12 @@ test("a finger drags a number in the words, and a tap selects it", page(async ({
 }));
 
 test("a finger finds 11 s on the time line, and the page says who holds the lock", page(async ({ open }) => {
-  const tab = await part(open, "lost", PHONE);
+  const tab = await part(open, "lost", { ...PHONE, explores: true });
   const slider = tab.getByRole("slider");
   const [{ x, y, width }, end] = [await slider.boundingBox(), await slider.getAttribute("aria-valuemax")];
   await tab.touchscreen.tap(x + width * 11 / end + 2, y + 12);
   assert.equal(await tab.locator(".timeline-head").innerText(), "11.00 s");
-  assert.equal(await result(tab), "A thinks it holds the lock, but B has it.");
+  assert.equal(await verdict(tab).textContent(), "A thinks it holds the lock, but B has it.");
   await button(tab, "Step back").tap();
   const before = await step(tab);
   await button(tab, "Step back").tap();
@@ -125,7 +125,7 @@ test("the verdict opens its full sentence", page(async ({ open }) => {
 }));
 
 test("the news stays in sight after a resize and after every step", page(async ({ open }) => {
-  const tab = await part(open, "lost&view=diagram");
+  const tab = await part(open, "lost&view=diagram", { explores: true });
   await tab.setViewportSize({ width: 360, height: 520 });
   await tab.waitForFunction(() => document.querySelector("#stage").scrollTop > 0);
   for (let left = await step(tab); left > 0; left = await step(tab)) {

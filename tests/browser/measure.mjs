@@ -44,18 +44,19 @@ const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile:
 
 /** Runs in the page before its scripts. Presses the main button as soon as it exists, and notes when the press arrives and when the story has reacted. */
 function pressAtOnce() {
-  new MutationObserver((_, observer) => {
-    const button = document.querySelector("#main");
+  let label;
+  new MutationObserver(() => {
+    const button = document.querySelector("#main") ?? document.querySelector(".opening .main-button");
     if (!button) return;
-    observer.disconnect();
-    const label = button.textContent;
-    new MutationObserver(() => { globalThis.works ??= button.textContent === label ? undefined : performance.now(); })
-      .observe(button, { subtree: true, childList: true, characterData: true });
-    setTimeout(() => {
-      globalThis.pressed = performance.now();
-      button.click();
-    });
-  }).observe(document, { subtree: true, childList: true });
+    if (label === undefined) {
+      label = button.textContent;
+      setTimeout(() => {
+        globalThis.pressed = performance.now();
+        button.click();
+      });
+    }
+    if (button.textContent !== label) globalThis.works ??= performance.now();
+  }).observe(document, { subtree: true, childList: true, characterData: true });
 }
 
 /**

@@ -9,6 +9,7 @@ import { isKept } from "./kept_page.mjs";
 import { PHONE, button, dialog } from "./lesson_page.mjs";
 import { DIST, SUB_PATH, TYPES, launchWithProfile, running, sample, serveDist, shot } from "./lib.mjs";
 import { CASE_IDS, LESSON_IDS } from "./story.mjs";
+import { showTools } from "./workbench.mjs";
 
 const home = await readFile(join(DIST, "index.html"), "utf8");
 const [FIRST_ID, FIRST_PROGRAM] = [/lockscope-build" content="(\w+)/.exec(home)[1], /program-\w+/.exec(home)[0]];
@@ -95,7 +96,7 @@ describe("a phone that has saved the site", () => {
   test("also has old links, the workbench, the teacher's sheets, and the word on the start page", async () => {
     const old = await open("#/lesson/redlock?event=30&workbench=1");
     await old.locator(".edition", { hasText: "an older version" }).waitFor({ state: "attached" });
-    await old.getByRole("tab", { name: "Change" }).waitFor();
+    await showTools(old);
     await old.goto(`${server.url}lessons/redlock-teacher.html`);
     await old.getByRole("heading", { name: "On the board" }).waitFor();
     await old.getByRole("link", { name: "Lockscope" }).click();
@@ -107,7 +108,8 @@ describe("a phone that has saved the site", () => {
 
   test("has the articles, the quiz, the cheat sheet and a problem", async () => {
     const tab = await open("");
-    await tab.getByRole("link", { name: "Read the article" }).click();
+    await button(tab, "Menu").click();
+    await tab.getByRole("link", { name: "Article", exact: true }).click();
     await tab.locator("#pause [aria-valuetext]").press("ArrowRight");
     await tab.getByText("paused for 14.25 s").first().waitFor({ state: "attached" });
     await tab.getByRole("link", { name: "Open in the simulator" }).first().click();
@@ -150,6 +152,7 @@ describe("a phone that has saved the site", () => {
     // Both tabs load their workbench only now, and the host no longer has it.
     for (const tab of tabs) {
       await tab.bringToFront();
+      await showTools(tab);
       await button(tab, "Share").click();
       await dialog(tab).waitFor();
       assert.equal(await releaseOf(tab), FIRST_ID);

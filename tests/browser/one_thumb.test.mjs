@@ -81,7 +81,7 @@ test("a goal on the cluster is missed, explained, and met by a second attempt", 
   await reaches(tab, "split-brain");
   await pressWhilePlaying(tab, ".skip");
   await tab.getByRole("button", { name: /Any key that it forgot/ }).tap();
-  assert.match(await tab.locator(".feedback").innerText(), /^That is the reason/);
+  assert.match(await tab.locator("#words").innerText(), /^Right/);
 }));
 
 test("a goal about a length opens on the timing diagram, whose band is covered until it is met", page(async ({ open }) => {

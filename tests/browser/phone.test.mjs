@@ -59,7 +59,7 @@ async function isInSafeArea(locator, insets) {
 for (const [name, [viewport, insets]] of Object.entries(SCREENS)) {
   test(`${name}: the notch and the home bar cover nothing`, page(async ({ open }) => {
     const openWithInsets = async (address) => {
-      const tab = await openToday(open, address, { ...PHONE, viewport });
+      const tab = await openToday(open, address, { ...PHONE, viewport, explores: true });
       const client = await tab.context().newCDPSession(tab);
       await client.send("Emulation.setSafeAreaInsetsOverride", { insets });
       return tab;

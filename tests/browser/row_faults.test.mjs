@@ -27,6 +27,7 @@ test("by keys, a term gives its meaning, and a row loses the reply to a create",
 
 test("by finger, a Redlock client gets its quorum too late", page(async ({ open }) => {
   const tab = await openLive(open, PHONE, "#/play?edition=4&run=redlock&time=500ms");
+  await button(tab, "Explore").tap();
   await button(tab, "Sequence diagram").tap();
   await tab.getByRole("button", { name: /^A: SET/ }).tap();
   await button(tab, "Pause A before the reply").tap();

@@ -100,7 +100,7 @@ test("a first answer is saved even if the tab closes at once, and no further cod
 test("branches are opened, named, deleted and brought back with keys alone", page(async ({ open }) => {
   const tab = await open(`${LESSON}?event=200`);
   await add(tab, "at 5s crash client-b");
-  assert.deepEqual(await rows(tab), ["A long pause", "A long pause, with: at 5s crash client-b"]);
+  assert.deepEqual(await rows(tab), ["A long pause", "A long pause, with “Client B crashes at 5 s”"]);
   const other = await hash(tab);
   await accessible(tab);
   const row = tab.locator(".branches > ul > li").first();
@@ -116,12 +116,12 @@ test("branches are opened, named, deleted and brought back with keys alone", pag
   const second = tab.locator(".branches > ul > li").nth(1);
   await second.getByRole("button", { name: /^Delete/ }).focus();
   await tab.keyboard.press("Enter");
-  await tab.getByText("Deleted: A long pause, with: at 5s crash client-b.").first().waitFor();
+  await tab.getByText("Deleted: A long pause, with “Client B crashes at 5 s”.").first().waitFor();
   await focusIs(tab, "branches-title");
   assert.deepEqual(await rows(tab), ["the worked example"]);
   await tab.locator(".branches").getByRole("button", { name: "Undo" }).focus();
   await tab.keyboard.press("Enter");
-  await tab.locator(".branch-name", { hasText: "at 5s crash client-b" }).waitFor();
+  await tab.locator(".branch-name", { hasText: "Client B crashes at 5 s" }).waitFor();
   await keeps(tab, "the worked example", "at 5s crash client-b");
 }));
 
@@ -132,8 +132,8 @@ test("two tabs on one storage lose nothing, and rest", page(async ({ open }) => 
   await running(two);
   await Promise.all([add(one, "at 5s crash client-b"), add(two, "at 6s crash client-a")]);
   for (const tab of [one, two]) {
-    await tab.locator(".branch-name", { hasText: "crash client-b" }).waitFor();
-    await tab.locator(".branch-name", { hasText: "crash client-a" }).waitFor();
+    await tab.locator(".branch-name", { hasText: "Client B crashes" }).waitFor();
+    await tab.locator(".branch-name", { hasText: "Client A crashes" }).waitFor();
   }
   assert.deepEqual((await rows(one)).sort(), (await rows(two)).sort());
   await keeps(one, "crash client-b", "crash client-a");
@@ -179,7 +179,7 @@ test("all branches go into a file and come back in another browser; a bad file c
   assert.match(text, /The file was not loaded \(it is not valid JSON, it ends too early at line 1 column \d+\)\. The page accepts a JSON file only if it was created with “Save to a file”/);
   const good = await choose(other, "good.json", file);
   assert.match(good, /^Loaded: 2 runs in this lesson\.$/);
-  await other.locator(".branch-name", { hasText: "at 5s crash client-b" }).waitFor();
+  await other.locator(".branch-name", { hasText: "Client B crashes at 5 s" }).waitFor();
   await other.getByRole("button", { name: /^Open: A long pause, with/ }).click();
   await other.waitForFunction((hash) => document.querySelector(".stage").getAttribute("data-run-hash") === hash, await hash(tab));
   await shot(other, "branches");
@@ -216,7 +216,7 @@ for (const [what, prepare, words] of [
     await tab.evaluate(() => { location.hash = "#read"; });
     await tab.locator("#read h1").waitFor();
     await tab.evaluate((to) => { location.hash = to; }, `${LESSON}?event=200`);
-    await tab.locator(".branch-name", { hasText: "crash client-b" }).waitFor({ state: "attached" });
+    await tab.locator(".branch-name", { hasText: "Client B crashes" }).waitFor({ state: "attached" });
     await showTools(tab);
     assert.equal((await rows(tab)).length, 2);
     if (what === "full") {

@@ -12,7 +12,7 @@ export function flaws() {
     && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
   const [stage] = all(".cluster-scroll");
   if (!stage) return [];
-  const found = all(".node, .flight, .majority-rule, .deed").filter((part) => !within(box(part), box(stage)))
+  const found = all(".node, .flight, .majority-rule").filter((part) => !within(box(part), box(stage)))
     .map((part) => `${name(part)} leaves the stage`);
   const texts = all(".cluster span:not(.aloud, :has(*)), .network > b").filter((text) => text.textContent.trim());
   const frames = all(".cluster :is(.key, .entry, .hand, .rows, .member, .node)");
@@ -52,12 +52,12 @@ export function overlappingLabels() {
 }
 
 /** Names each label within an element whose letters have fewer pixels than `least`. */
-export function smallLabels({ least, within = "[data-stage]" }) {
+export function smallLabels({ least, within = "[data-stage]", except = "[hidden]" }) {
   const walker = document.createTreeWalker(document.querySelector(within), NodeFilter.SHOW_TEXT);
   const found = new Set();
   while (walker.nextNode()) {
     const { data, parentElement: element } = walker.currentNode;
-    if (!data.trim() || !element.checkVisibility({ visibilityProperty: true }) || element.closest(".aloud, .unseen, [hidden]")) continue;
+    if (!data.trim() || !element.checkVisibility({ visibilityProperty: true }) || element.closest(`.aloud, .unseen, [hidden], ${except}`)) continue;
     const size = parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().a ?? 1);
     if (size < least - 0.05) found.add(`“${data}” has ${size.toFixed(1)} px`);
   }

@@ -26,10 +26,11 @@ test("the main button corrupts the data, and one switch stops it", { concurrency
     await press(tab.getByRole("button", { name: /The write is rejected/ }));
     await reaches(tab, "answer.1");
     assert.match(await verdict(tab).innerText(), /^Lost update/);
-    assert.match(await tab.locator(".answer.guessed").innerText(), /is rejected.*your guess/s);
+    assert.match(await tab.locator(".answer.guessed").innerText(), /is rejected.*your answer/s);
     assert.match(await tab.locator(".answer.happened").innerText(), /drops to 110/);
     assert.match(await tab.locator(".feedback").innerText(), /storage knows nothing about locks/);
     await shot(tab, `harm-${size}`);
+    await press(tab.getByRole("button", { name: "Explore" }));
     await press(tab.getByRole("switch", { name: "Reject stale writes" }));
     await reaches(tab, "rejected");
     assert.match(await verdict(tab).innerText(), /rejected/);
@@ -161,7 +162,7 @@ test("a class votes twice, sees two bars an answer, and keeps its hands", page(a
 }));
 
 test("a link opens the workbench, and it does not follow the learner to the next visit", page(async ({ open }) => {
-  const tab = await openToday(open, `${FIRST}?workbench=1`);
+  const tab = await openToday(open, `${FIRST}?workbench=1`, { explores: true });
   const toggle = tab.getByRole("switch", { name: "Workbench" });
   const afterVisit = async () => {
     await go(tab, "#/");

@@ -48,6 +48,19 @@ for (const [size, options] of Object.entries({ window: {}, phone: PHONE })) {
   }));
 }
 
+for (const [how, press] of Object.entries({ tap: (tab) => tab.locator(".opening .main-button").tap(), Space: (tab) => tab.keyboard.press("Space") })) {
+  test(`${how}: a press before the program shows that it was taken, and is carried out once`, page(async (visit) => {
+    const { tab, release } = await openWaiting(visit, "lessons/lease-expiration.html", { ...PHONE, reducedMotion: "reduce" });
+    await press(tab);
+    await press(tab);
+    await tab.locator("#pressed").waitFor();
+    await accessible(tab);
+    release();
+    await running(tab);
+    await reaches(tab, "add-check");
+  }));
+}
+
 test("a reader who turns to the text keeps it when the program arrives", page(async (visit) => {
   const { tab, release } = await openWaiting(visit, FIRST);
   await tab.getByRole("link", { name: "Read as one page" }).click();

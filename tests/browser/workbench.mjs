@@ -8,6 +8,12 @@ export const tool = (tab, name) => workbench(tab).getByRole("button", { name, ex
 /** The transport's button, while time stands. */
 export const playButton = (tab) => tab.locator("#play:not(.is-playing)");
 
+/** Turns *Explore* on, if the page has it and it is off. */
+export async function explore(tab) {
+  const off = tab.getByRole("button", { name: "Explore", exact: true, pressed: false });
+  if (await off.count()) await off.click();
+}
+
 /** Loads the workbench's chunk without opening anything, by pointing at a tool. */
 export async function loadTools(tab) {
   await tab.getByRole("button", { name: "Share" }).hover();
@@ -16,7 +22,10 @@ export async function loadTools(tab) {
 
 /** Opens the workbench at a tab, `Change` or `Inspect`, with its tools unfolded. */
 export async function showTools(tab, name = "Change") {
-  if (!(await workbench(tab).isVisible())) await tab.getByRole("switch", { name: "Workbench" }).click();
+  if (!(await workbench(tab).isVisible())) {
+    await explore(tab);
+    await tab.getByRole("switch", { name: "Workbench" }).click();
+  }
   const wanted = tab.getByRole("tab", { name, selected: false });
   if (await wanted.count()) await wanted.click();
   // On a phone, *Inspect* pulls the sheet over the picture.

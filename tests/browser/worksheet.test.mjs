@@ -47,7 +47,7 @@ test("the teachers' page leads to a hand-out, and only the teacher's sheet has i
 }));
 
 test("a lesson leads to its hand-out, which a phone can read", page(async ({ open }) => {
-  const tab = await openToday(open, "#/lesson/lease-expiration", { ...PHONE, colorScheme: "dark" });
+  const tab = await openToday(open, "#/lesson/lease-expiration", { ...PHONE, colorScheme: "dark", explores: true });
   await shareMore(tab);
   await shot(tab, "worksheet-share");
   await tab.getByRole("link", { name: "Hand-out, two pages" }).click();

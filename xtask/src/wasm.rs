@@ -143,12 +143,7 @@ fn in_chunks(profile: Profile, page: &Path, binder: &Binder, tool: &Path) -> Res
     let mut files = read_folder(&folder)?;
     files.append(&mut binder.bind(&main)?);
     // Only what every lesson downloads repays the time of wasm-opt: it gains a few per cent.
-    let list = String::from_utf8_lossy(&files[CHUNK_LIST]).into_owned();
-    let story = chunks_of(&list).filter(|(name, _)| *name == "story").flat_map(|(_, files)| files);
-    let is_large = |name: &&str| files.get(*name).is_some_and(|bytes| bytes.len() > 15_000);
-    for module in Vec::from_iter(story.chain([MODULE]).filter(is_large)) {
-        shrink::module(profile, module, &mut files)?;
-    }
+    shrink::module(profile, MODULE, &mut files)?;
     shrink::minify(profile, &mut files)?;
     write_folder(&folder, &files)?;
     run(program(tool).arg("pack").arg(&folder))?;

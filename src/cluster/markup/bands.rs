@@ -1,14 +1,12 @@
-//! The band between two tiers: its wires, and a deed's button.
+//! The band between two tiers, with its wires.
 
 use lockscope_core::sim::ProcId;
 use lockscope_diagram::{Element, Role, tag};
 
-use super::html::{PLAY, SCISSORS, button, icon, percent, when, words};
-use super::nodes::press;
+use super::html::{SCISSORS, button, icon, percent, when};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
-use crate::offer::{Offer, Thing};
-use crate::scene::{Belief, Client};
+use crate::scene::Client;
 
 /// Places are in thousandths of the band's width, and ways in thousandths of a wire.
 pub(super) const WHOLE: i64 = 1_000;
@@ -32,10 +30,6 @@ pub(super) fn along([top, bottom]: [i64; 2], way: i64) -> [i64; 2] {
 pub(super) fn placed(place: [i64; 2]) -> String {
     let [x, y] = place.map(|share| percent(share as u64));
     format!("--x:{x};--y:{y}")
-}
-
-pub(super) fn deed_button(label: &str) -> Element {
-    button("deed", Act::Deed, "deed", label, vec![icon(PLAY), words("", label)])
 }
 
 pub(super) fn line(class: &str, ends: [i64; 2]) -> Element {
@@ -65,48 +59,12 @@ impl Painter<'_> {
         lines.extend(shown.clone().map(|wire| self.wire(*wire)));
         let wires = [tag("svg", "", lines).with("aria-hidden", "true")];
         let wires = wires.into_iter().chain(shown.filter_map(|wire| self.scissors(*wire)));
-        let offer = self.shown_offer().zip(self.deed_place(upper));
-        let beside_node = offer.filter(|(offer, _)| matches!(offer.on, Thing::Node(_)));
-        let beside_node = beside_node.map(|(_, (place, _))| place);
-        let (messages, has_deed) = self.flights(&flights, beside_node);
-        let mut layers = vec![tag("div", "wires", wires), tag("div", "flights", messages)];
-        if let Some((offer, (place, class))) = offer.filter(|_| !has_deed) {
-            let deed = tag("div", &["offer ", class].concat(), [deed_button(&offer.words)]);
-            layers.push(deed.with("style", placed(place)));
-        }
+        let mut layers =
+            vec![tag("div", "wires", wires), tag("div", "flights", self.flights(&flights))];
         if upper < self.tiers.clients {
             layers.splice(0..0, self.machines("middle"));
         }
         tag("div", "band", layers)
-    }
-
-    /// The deed, unless a client's own button does it and stands out instead.
-    pub fn shown_offer(&self) -> Option<&Offer> {
-        let offer = self.options.offer.as_ref()?;
-        let mut running = self.scene.clients.iter().filter(|client| client.belief != Belief::Done);
-        let has_button =
-            running.any(|own| Some(press(self.run, own.node, &own.condition).act) == offer.same_as);
-        (!has_button || self.tiers.is_crowd).then_some(offer)
-    }
-
-    /// A deed's button stands on its wire, or touches its node from the band beside it.
-    /// Returns its place and its class, if that is in this band.
-    fn deed_place(&self, upper: usize) -> Option<([i64; 2], &'static str)> {
-        let (row, place, class) = match self.options.offer.as_ref()?.on {
-            Thing::Wire(one, other) => {
-                (self.tiers.row(one)?, along(self.ends((one, other)), WHOLE / 2), "")
-            }
-            Thing::Node(node) => {
-                let row = self.tiers.row(node)?;
-                let (places, place) = (&self.tiers.rows[row], self.tiers.place(node));
-                let x = middle(places.iter().position(|own| *own == place)?, places.len());
-                match row.checked_sub(1) {
-                    Some(above) => (above, [x, WHOLE], "points-down"),
-                    None => (row, [x, 0], "points-up"),
-                }
-            }
-        };
-        (row == upper).then_some((place, class))
     }
 
     /// Where a wire meets the tier above and the tier below.

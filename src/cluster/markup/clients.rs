@@ -9,7 +9,7 @@ use lockscope_narrate::{pictured_value, span as span_words};
 
 use super::html::{aloud, button, nothing, seconds, sentence, sentence_with_code, when, words};
 use super::nodes::{Press, press};
-use super::painter::Painter;
+use super::painter::{Controls, Painter};
 use crate::scene::{Belief, Client, Timer};
 use crate::tiers::needs_lock;
 
@@ -17,6 +17,8 @@ use crate::tiers::needs_lock;
 const TASKS: usize = 2;
 /// Of a longer step, a card has only the beginning. The list of steps has all of it.
 const STEP_LETTERS: usize = 26;
+/// A phone's card has room for this many letters in a line.
+const LINE_LETTERS: usize = 17;
 /// A tenth of a second, in microseconds.
 const TENTH: u64 = 100_000;
 
@@ -95,13 +97,13 @@ impl Painter<'_> {
                 }
             }
             Belief::Waits if client.is_woken => "notified".into(),
+            Belief::Waits if self.is_first_in_line(client) => "is first in line".into(),
             Belief::Waits => "waits".into(),
             Belief::GaveUp => format!("gave the {noun} up"),
-            // A phone's card has to break this word.
-            Belief::Suspended => format!("{noun} sus\u{ad}pended"),
+            Belief::Suspended => format!("{noun} in doubt"),
             Belief::Reconnected => "session survived".into(),
             Belief::Lost => format!("“I lost the {noun}”"),
-            Belief::None if client.has_released => format!("released the {noun}"),
+            Belief::None if client.has_released => format!("{noun} released"),
             Belief::None if needs_lock(self.run, client.node) => format!("no {noun}"),
             Belief::None if let Some(version) = &client.version => format!("has read {version}"),
             Belief::None if let Some(result) = &client.result => result.clone(),
@@ -118,8 +120,20 @@ impl Painter<'_> {
         if let Some(choice) = self.side_button(node, name) {
             return tag("span", "node-buttons", [choice]);
         }
+        if self.options.controls == Controls::Hidden {
+            let is_free = client.condition.halt.is_none() && !self.options.clocks;
+            let note = if self.options.targets.contains(&node) {
+                Some(sentence("hand is-invited", "Press").with("aria-hidden", "true"))
+            } else {
+                let has_votes = !client.votes.is_empty() && client.attempt == Attempt::Current;
+                let tally = || format!("{} of {} votes", yes_votes(client), client.votes.len());
+                (is_free && has_votes && client.belief != Belief::Stale)
+                    .then(|| words("node-aside", &tally()).with("aria-hidden", "true"))
+            };
+            return tag("span", "node-buttons", note);
+        }
         let press = press(self.run, node, &client.condition);
-        let is_invited = self.options.invited == Some(node) && self.shown_offer().is_none();
+        let is_invited = self.options.invited == Some(node);
         let class = ["hand ", when(is_invited, "is-invited ")].concat();
         let content = vec![sentence("", press.verb)];
         let mut buttons = vec![self.node_button(&class, (node, name), &press, content)];
@@ -135,34 +149,44 @@ impl Painter<'_> {
         tag("span", "node-buttons", buttons)
     }
 
+    /// A card has two lines: the client's state, and what that rests on. Its faults take the place
+    /// of its buttons if it has none. Otherwise they share the second line, or replace it.
     fn card(&self, client: &Client) -> Element {
         let (node, name) = (client.node, client.name.as_str());
         let title = words(&["node-name ", when(name.len() > 2, "is-long")].concat(), name);
-        let head = vec![
+        let mut head = vec![
             self.title(node, title, client.belief != Belief::Done),
             self.token(client.token, false),
             self.client_buttons(client),
         ];
-        let is_wrong = client.belief == Belief::Stale;
-        let wrong = if is_wrong {
-            sentence("mistaken", " Wrong.").with("aria-hidden", "true")
-        } else {
-            nothing()
-        };
-        let verdict = aloud(if is_wrong { ", but that is no longer true. " } else { ". " });
+        let mut faults = self.fault_label(node, &client.condition);
+        let mut class = format!("client-card {}", self.client_class(client));
+        if let (Controls::Hidden, Some(_), [fault]) = (
+            self.options.controls,
+            client.condition.halt,
+            &self.faults(node, &client.condition)[..],
+        ) {
+            let (how, span) = fault.split_at(fault.rfind(' ').unwrap_or(0));
+            head.push(tag("span", "node-faults", [words("", how), words("if-wide", span)]));
+            faults = None;
+        } else if !self.faults(node, &client.condition).is_empty() {
+            class += "has-fault-line ";
+        }
         let mut state = self.thought(client);
         if let Some(first) = state.get_mut(..1) {
             first.make_ascii_uppercase();
         }
-        let thought = tag("p", "belief", [sentence("", &state), wrong, verdict]);
+        class += when(state.chars().count() > LINE_LETTERS, "has-long-state ");
+        let is_wrong = client.belief == Belief::Stale;
+        let verdict = aloud(if is_wrong { ", but that is no longer true. " } else { ". " });
         let body = vec![
-            thought,
+            tag("p", "belief", [sentence("", &state), verdict]),
             self.shape_or_nothing(|shapes| (shapes.votes)(self, client)),
             self.detail(client),
             self.shape_or_nothing(|shapes| (shapes.timers)(self, client)),
         ];
-        let class = format!("client-card {}", self.client_class(client));
-        self.node_box((node, &class), [head, body], &client.condition)
+        let card = self.node_box((node, &class), [head, body], &client.condition, faults);
+        if client.belief == Belief::Done { card } else { self.pressable(card, node) }
     }
 
     /// The answers that a client has counted.
@@ -205,7 +229,7 @@ impl Painter<'_> {
                 return self.shape_or_nothing(|shapes| (shapes.validity)(self, client, until));
             }
             _ if let Some(node) = self.last_silent_node(client) => format!("from {node}"),
-            (_, None, None) if self.tiers.algorithm.steps.is_empty() => {
+            (_, None, None) if self.tiers.algorithm.steps.is_empty() && client.loss.is_none() => {
                 return current_step(client);
             }
             _ if client.condition.is_down && (has_pings || !self.run.cut_off.is_empty()) => {
@@ -215,10 +239,19 @@ impl Painter<'_> {
                 return current_step(client);
             }
             _ if let Some((at, how)) = client.loss => {
-                let loss = format!("{how} {} ago", seconds(self.now.since(at)));
-                return tag("p", "detail is-loss", [words("", &loss)]);
+                let since = match self.now.since(at) {
+                    Micros::ZERO => " just now".into(),
+                    span => format!(" {} ago", seconds(span)),
+                };
+                let since = words("if-wide", &since);
+                return tag("p", "detail is-loss", [sentence("", how), since]);
             }
-            _ if client.goes_on_regardless => "its program goes on".into(),
+            _ if matches!(client.belief, Belief::Suspended | Belief::Lost) => String::new(),
+            _ if client.has_released
+                && client.step.is_some_and(|at| client.steps[at] == "release") =>
+            {
+                String::new()
+            }
             (_, Some(value), _) => {
                 let value = pictured_value(self.run, CellId(0), value, self.now);
                 format!("has read {value}")
@@ -261,7 +294,14 @@ impl Painter<'_> {
     fn awaited(&self, client: &Client) -> String {
         let only_waits =
             client.votes.is_empty() && client.attempt == Attempt::Current && !client.is_woken;
-        if only_waits { "for its turn".into() } else { String::new() }
+        when(only_waits && !self.is_first_in_line(client), "for its turn").into()
+    }
+
+    /// Whether a client's entry has the lock, which the client has yet to find out.
+    fn is_first_in_line(&self, client: &Client) -> bool {
+        let queues = self.scene.servers.iter().flat_map(|server| &server.queues);
+        let mut entries = queues.flat_map(|(_, queue)| queue);
+        entries.any(|entry| entry.client == client.node && entry.holds && !entry.is_old)
     }
 
     /// The one node that a client with a quorum still waits for.
@@ -327,9 +367,14 @@ fn current_step(client: &Client) -> Element {
         };
         tag("li", "is-current", [aloud("Current step: "), step])
     });
+    let is_long = client.named_step.as_ref().is_some_and(|name| name.len() > STEP_LETTERS);
     let tasks = client.tasks.iter().take(TASKS);
     let tasks = tasks.map(|task| tag("li", "is-task", [nothing(), words("", task)]));
-    tag("ol", "detail client-steps", current.into_iter().chain(tasks))
+    tag(
+        "ol",
+        &["detail client-steps ", when(is_long, "is-long")].concat(),
+        current.into_iter().chain(tasks),
+    )
 }
 
 /// `UPDATE seats …` for a long statement.

@@ -1,16 +1,15 @@
 //! The messages in a band: where each stands, and which have room for a label.
 
-use lockscope_core::sim::Micros;
+use lockscope_core::sim::{EventId, Micros};
 use lockscope_diagram::{Element, Role, tag};
 use lockscope_narrate as narrate;
 
-use super::bands::{WHOLE, along, deed_button, placed};
+use super::bands::{WHOLE, along, placed};
 use super::html::{aloud, button, when, words};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::hand::INSTANT;
-use crate::offer::Thing;
-use crate::scene::{Flight, LINGER};
+use crate::scene::{Belief, Client, Flight, LINGER};
 
 /// A phone has room for this many labels side by side.
 const MOST_PILLS: usize = 3;
@@ -52,23 +51,16 @@ impl Shown<'_> {
 }
 
 impl Painter<'_> {
-    /// The messages, and whether one has the deed's button because the deed concerns its wire.
-    /// `taken` is the place of a deed's button that touches a node.
-    pub fn flights(&self, all: &[&Flight], taken: Option<[i64; 2]>) -> (Vec<Element>, bool) {
+    pub fn flights(&self, all: &[&Flight]) -> Vec<Element> {
         // A story in plain words has nothing to say about a heartbeat's dot, or about connecting.
         let is_routine = |flight: &Flight| {
             flight.label.is_empty() || self.run.record.message(flight.id).body.name == "connect"
         };
         let told = all.iter().filter(|flight| !(self.options.hides_commands && is_routine(flight)));
         let shown = Vec::from_iter(told.filter_map(|flight| self.shown(flight, all)));
-        let (mut elements, mut has_deed) = (Vec::new(), false);
+        let mut elements = Vec::new();
         for own in &shown {
-            let Flight { id, wire, .. } = own.flight;
-            let is_under_deed = taken.is_some_and(|[x, y]| {
-                (own.place[0] - x).abs() < WHOLE / 3 && (own.place[1] - y).abs() <= WHOLE / 2
-            });
-            let has_label =
-                own.has_label && !is_under_deed && !shown.iter().any(|other| other.covers(own));
+            let has_label = own.has_label && !shown.iter().any(|other| other.covers(own));
             // Overlapping messages are unreadable, so skip a dot that is close to a higher-ranked
             // message. Labelled messages rank first, then older ones.
             let hides = |other: &Shown| {
@@ -83,19 +75,15 @@ impl Painter<'_> {
                 };
                 is_near && rank(other) < rank(own)
             };
-            if !has_label && !self.tiers.is_crowd && shown.iter().any(hides) {
+            let is_at_rest = self.options.rests_at.is_some();
+            if !has_label && !self.tiers.is_crowd && (is_at_rest || shown.iter().any(hides)) {
                 continue;
             }
-            let mut element = if has_label {
+            let element = if has_label {
                 self.pill(own.flight, own.is_held)
             } else {
                 self.packet(own.flight)
             };
-            let offer = self.options.offer.as_ref().filter(|_| has_label && !has_deed);
-            if let Some(offer) = offer.filter(|offer| offer.on == Thing::Wire(wire.0, wire.1)) {
-                element.children.push(deed_button(&offer.words));
-                has_deed = true;
-            }
             let element = element.with("style", placed(own.place));
             // The scissors that heal the wire stand at this place.
             let side = if own.place[0] > WHOLE / 2 { "left" } else { "right" };
@@ -105,9 +93,9 @@ impl Painter<'_> {
             } else {
                 element
             };
-            elements.push(element.with("data-key", format!("{} {has_label}", id.0)));
+            elements.push(element.with("data-key", format!("{} {has_label}", own.flight.id.0)));
         }
-        (elements, has_deed)
+        elements
     }
 
     /// A message without a label. A heartbeat on a wire that crosses no other needs no letter.
@@ -156,9 +144,26 @@ impl Painter<'_> {
                 && !self.way(other).1
         };
         let alike = Vec::from_iter(all.iter().filter(is_alike));
-        // Above a crowd, the middle is the place of a deed's button.
-        let speaker = if self.tiers.is_crowd { 0 } else { alike.len() / 2 };
-        alike.get(speaker).is_some_and(|speaker| speaker.id == flight.id)
+        alike.get(alike.len() / 2).is_some_and(|speaker| speaker.id == flight.id)
+    }
+
+    /// Whether a stop is about a message: its event sends it, its words name it, a card waits for it,
+    /// or it goes wrong.
+    fn is_subject(&self, flight: &Flight, &(event, ref words): &(EventId, String)) -> bool {
+        let has = |wanted| words.split([' ', '“', '”', ',', '.']).any(|word| word == wanted);
+        let is_named = flight.label.split_whitespace().next().is_some_and(has);
+        let is_request = self.run.record.message(flight.id).sent == event
+            && (self.run.record.event(event).note().is_some() || has("reply"));
+        let awaits = |client: &Client| {
+            client.belief == Belief::GrantUnderWay
+                && [flight.wire.0, flight.wire.1].contains(&client.node)
+        };
+        let is_grant = flight.role == Role::Hold && self.scene.clients.iter().any(awaits);
+        is_request
+            || is_named
+            || is_grant
+            || flight.is_lost
+            || matches!(flight.role, Role::Stale | Role::Fenced)
     }
 
     fn shown<'f>(&self, flight: &'f Flight, all: &[&Flight]) -> Option<Shown<'f>> {
@@ -167,6 +172,15 @@ impl Painter<'_> {
             return None;
         }
         let (way, waits) = self.way(flight);
+        if !self.tiers.is_crowd
+            && self
+                .options
+                .rests_at
+                .as_ref()
+                .is_some_and(|stop| !waits && !self.is_subject(flight, stop))
+        {
+            return None;
+        }
         let is_cut = self.scene.cuts.contains(&flight.wire);
         // Whatever waits behind the first message on its way would only cover it.
         let is_ahead = |other: &&Flight| {
@@ -184,7 +198,8 @@ impl Painter<'_> {
         }
         // The buttons of a held message must not move from under the next press.
         let is_held = waits && flight.delay.is_some();
-        let stands = self.options.reduced_motion || flight.is_lost || is_held;
+        let is_still = self.options.reduced_motion || self.options.rests_at.is_some();
+        let stands = is_still || flight.is_lost || is_held;
         // Time stops as a rejection leaves, and on the storage's rim it would have no wire.
         let least = if stands || flight.role == Role::Fenced { WHOLE / 2 } else { 0 };
         let way = if stands { least } else { way.max(least) };

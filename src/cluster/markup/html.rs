@@ -8,7 +8,6 @@ use lockscope_narrate::short_name;
 
 use crate::hand::Act;
 
-pub const PLAY: &str = "M6.5 4.5v11l9-5.5z";
 pub const DIAL: &str = "M10 2a8 8 0 1 0 .01 0z";
 pub const TICK: &str = "M4 10.5 8 15l8-10";
 pub const MORE: &str = "M5.5 8 10 12.5 14.5 8";
@@ -21,13 +20,13 @@ pub fn words(class: &str, text: &str) -> Element {
     text_tag("span", class, isolated(text))
 }
 
-/// Words that the browser may translate. Their key makes the page replace the whole element when
-/// they change. `src/web/view/translation.rs` says why.
+/// Words that the browser may translate.
 pub fn sentence(class: &str, text: &str) -> Element {
-    words(class, text).with("translate", "yes").with("data-key", text)
+    words(class, text).with("translate", "yes")
 }
 
-/// The same with code, which a translator leaves as it is.
+/// The same with code, which a translator leaves as it is. A translator may reorder the pieces, so
+/// the key makes the page replace them all when the words change.
 pub fn sentence_with_code(text: &str) -> Element {
     tag("span", "", with_code(&isolated(text))).with("translate", "yes").with("data-key", text)
 }

@@ -16,7 +16,7 @@ impl Painter<'_> {
                 return words("node-aside", &up);
             };
             let up = words("servers-up", &format!(" · {up}"));
-            let aside = tag("span", "node-aside", [words("", &lowest), up]);
+            let aside = tag("span", "node-aside", [words("lowest", &lowest), up]);
             return aside.holding(self.crash_menu(server));
         }
         // The minority side of a partition comes first, separated from the rest by a scissors icon.

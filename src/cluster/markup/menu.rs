@@ -8,7 +8,7 @@ use lockscope_narrate as narrate;
 use super::bands::{middle, placed};
 use super::html::{button, words};
 use super::nodes::press;
-use super::painter::Painter;
+use super::painter::{Controls, Painter};
 use crate::hand::{Act, clock_jump};
 use crate::scene::Condition;
 
@@ -18,7 +18,10 @@ impl Painter<'_> {
         let place = self.tiers.place(node);
         let (tier, title) = (self.tiers.row(place)?, self.label(place));
         let mut items = self.node_items(place, node)?;
-        items.extend(self.wire_items(place));
+        match self.options.controls {
+            Controls::Few => items.truncate(1),
+            _ => items.extend(self.wire_items(place)),
+        }
         if self.options.more_faults {
             items.push((Act::MoreFaults(place), "More faults…".into()));
         }

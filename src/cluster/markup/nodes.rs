@@ -5,7 +5,7 @@ use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Element, tag};
 use lockscope_narrate as narrate;
 
-use super::html::{DIAL, MORE, SCISSORS, TICK, aloud, button, icon, seconds, when, words};
+use super::html::{DIAL, MORE, SCISSORS, TICK, aloud, button, icon, nothing, seconds, when, words};
 use super::painter::{Controls, Painter};
 use crate::hand::Act;
 use crate::scene::Condition;
@@ -42,17 +42,26 @@ impl Painter<'_> {
         button.with("aria-describedby", format!("node-{}", self.tiers.place(node).0))
     }
 
+    fn offers_menus(&self) -> bool {
+        !self.options.is_only_shown && self.options.side.is_none()
+    }
+
+    /// Lets a press anywhere on a node open its menu. The keyboard uses the node's name.
+    pub fn pressable(&self, card: Element, node: ProcId) -> Element {
+        if self.offers_menus() { card.with("data-act", Act::Menu(node).text()) } else { card }
+    }
+
     /// A node's name, which opens its menu.
     pub fn title(&self, node: ProcId, name: Element, has_menu: bool) -> Element {
-        if !has_menu
-            || self.options.controls == Controls::Few
-            || self.options.is_only_shown
-            || self.options.side.is_some()
-        {
+        if !has_menu || !self.offers_menus() || self.options.controls == Controls::Few {
             return tag("span", "node-title", [name]);
         }
         let (stop, label) = (format!("menu {}", node.0), format!("Faults of {}", name.text));
-        let menu = button("node-title", Act::Menu(node), &stop, &label, vec![name, icon(MORE)]);
+        let is_plain = self.options.controls == Controls::Hidden
+            && self.tiers.row(node) != Some(self.tiers.clients)
+            && !self.options.targets.contains(&node);
+        let arrow = if is_plain { nothing() } else { icon(MORE) };
+        let menu = button("node-title", Act::Menu(node), &stop, &label, vec![name, arrow]);
         let is_open = if self.options.menu == Some(node) { "true" } else { "false" };
         menu.with("aria-haspopup", "menu").with("aria-expanded", is_open)
     }
@@ -152,30 +161,40 @@ impl Painter<'_> {
         ))
     }
 
-    /// A node's box.
+    /// A node's faults, or else the one that has ended.
+    pub fn fault_label(&self, node: ProcId, condition: &Condition) -> Option<Element> {
+        match (&self.faults(node, condition)[..], &condition.past) {
+            _ if self.tiers.group.contains(&node) => None,
+            ([], past) => past.as_ref().map(|past| words("node-faults is-past", past)),
+            (faults, _) => Some(words("node-faults", &faults.join(", "))),
+        }
+    }
+
+    /// A node's box, with these faults at its foot.
     pub fn node_box(
         &self,
         (node, class): (ProcId, &str),
-        [head, body]: [Vec<Element>; 2],
+        [mut head, body]: [Vec<Element>; 2],
         condition: &Condition,
+        faults: Option<Element>,
     ) -> Element {
-        let is_group = self.tiers.group.contains(&node);
-        let faults = if is_group { Vec::new() } else { self.faults(node, condition) };
-        let faults = match (&faults[..], &condition.past) {
-            ([], past) => past.as_ref().map(|past| words("node-faults is-past", past)),
-            _ => Some(words("node-faults", &faults.join(", "))),
-        };
-        let foot =
-            [faults, self.apart(condition), self.clock(node, condition)].into_iter().flatten();
+        let mut clock = self.clock(node, condition);
+        // A card's clock takes the place of its buttons, unless its pause is there.
+        let is_card = self.tiers.row(node) == Some(self.tiers.clients);
+        if is_card && self.options.controls == Controls::Hidden && condition.halt.is_none() {
+            head.extend(clock.take());
+        }
+        let foot = [faults, self.apart(condition), clock].into_iter().flatten();
         let state =
             tag("div", "node-state", [tag("div", "node-body", body), tag("p", "node-foot", foot)]);
         let state = state.with("id", format!("node-{}", node.0));
         // Never dim a paused node, even if the current beat is about other nodes.
         let recedes = condition.halt.is_none()
             && self.tiers.nodes(node).into_iter().all(|member| self.options.recedes(member));
+        let is_target = self.options.targets.contains(&node);
         let node_box = tag(
             "li",
-            &format!("node {class}{}", when(recedes, " recedes")),
+            &["node ", class, when(recedes, "recedes "), when(is_target, "is-target")].concat(),
             [tag("div", "node-head", head), state],
         );
         node_box.with("data-node", node.0)

@@ -2,13 +2,12 @@
 
 use lockscope_core::judge::{LockId, Token};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_diagram::{Element, hue_class, tag};
 use lockscope_narrate as narrate;
 
 use super::html::{aloud, nothing, percent, seconds, words};
 use crate::hand::Act;
-use crate::offer::Offer;
 use crate::partition::Side;
 use crate::scene::{Client, News, Scene, Server, Timer};
 use crate::tiers::{Tiers, sent_token_name, token_name};
@@ -18,7 +17,9 @@ use crate::tiers::{Tiers, sent_token_name, token_name};
 pub enum Controls {
     /// Only *Pause* and *Wake*, so that a first visit stays calm.
     Few,
-    /// Also a menu for each node, *Crash* on each server of a quorum, and the messages.
+    /// None. A press on a node opens its menu, and one on a message holds it back.
+    Hidden,
+    /// *Pause* and *Wake*, an arrow at each menu, and *Crash* on each server of a quorum.
     #[default]
     Usual,
     /// Also *Crash* on the lock service.
@@ -59,8 +60,10 @@ pub struct Options {
     pub asked: Option<Act>,
     /// The learner is choosing the nodes of a partition, and has chosen these.
     pub side: Option<Side>,
-    /// A deed's button.
-    pub offer: Option<Offer>,
+    /// A goal asks for a press on one of these nodes.
+    pub targets: Vec<ProcId>,
+    /// A story has stopped at this event, with these words. Messages that they are not about are left out.
+    pub rests_at: Option<(EventId, String)>,
     /// Each node shows its clock.
     pub clocks: bool,
     /// Nothing reacts to a press, so there are no buttons.

@@ -126,7 +126,13 @@ impl Painter<'_> {
             self.letter(entry.client).map_or_else(String::new, |letter| format!("{letter}’s "));
         let what = format!("{owner}{} ", wording.untimed_grant);
         let [left, bar] = match self.current(&entry.gone) {
-            Some(why) => [words("countdown", why), nothing()],
+            Some(why) => {
+                let (what, how) = why.split_at(why.rfind(' ').map_or(0, |space| space + 1));
+                [
+                    tag("span", "countdown", [words("countdown-name", what), words("", how)]),
+                    nothing(),
+                ]
+            }
             None if entry.is_old => {
                 let [mut left, bar] =
                     self.countdown(entry.timer, &format!("{} ", wording.untimed_grant));

@@ -32,7 +32,7 @@ impl Painter<'_> {
         let (node, name) = (server.node, server.name.as_str());
         let own = Some(press(self.run, node, &server.condition)).filter(|press| {
             match self.options.controls {
-                Controls::Few => false,
+                Controls::Few | Controls::Hidden => false,
                 _ if press.act != Act::Crash(node) || self.is_voter(server) => true,
                 Controls::Usual => false,
                 Controls::All => self.tiers.row(node) < Some(self.tiers.clients),
@@ -85,7 +85,11 @@ impl Painter<'_> {
         let class = if server.is_damaged { "harm" } else { "harm is-waste" };
         body.extend(server.harm.as_ref().map(|harm| words(class, harm)));
         let class = [shape, &self.server_class(server)].concat();
-        let mut element = self.node_box((node, &class), [head, body], &server.condition);
+        let faults = self.fault_label(node, &server.condition);
+        let mut element = self.node_box((node, &class), [head, body], &server.condition, faults);
+        if machine.is_none() && self.options.controls != Controls::Few {
+            element = self.pressable(element, node);
+        }
         if self.is_voter(server) {
             // A fault's words must not move the button from under the next press.
             below.extend(element.children[1].children.pop());
@@ -99,6 +103,16 @@ impl Painter<'_> {
         element.holding(below).holding((shape == "is-store ").then(|| tag("i", "lid", [])))
     }
 
+    pub fn is_wide(&self, server: &Server) -> bool {
+        self.has_sessions(server)
+            || !server.queues.is_empty()
+            || !server.tables.is_empty()
+            || !server.partitions.is_empty()
+            || server.keys.len() + server.values.len() > 2
+            || self.unfolds(&server.members)
+            || self.tiers.is_crowd
+    }
+
     fn server_class(&self, server: &Server) -> String {
         let outcome = match server.writes.last().map(|write| write.role) {
             _ if server.values.iter().any(|value| value.expected.is_some()) => "is-harmed ",
@@ -107,13 +121,6 @@ impl Painter<'_> {
             Some(Role::Fenced) => "has-rejected ",
             _ => "",
         };
-        let is_wide = self.has_sessions(server)
-            || !server.queues.is_empty()
-            || !server.tables.is_empty()
-            || !server.partitions.is_empty()
-            || server.keys.len() + server.values.len() > 2
-            || self.unfolds(&server.members)
-            || self.tiers.is_crowd;
         let has_one_value = self.tiers.row(server.node) > Some(self.tiers.clients)
             && server.values.len() == 1
             && server.keys.is_empty()
@@ -124,8 +131,9 @@ impl Painter<'_> {
             "server-box ",
             outcome,
             when(self.is_silent(server), "is-silent "),
-            when(is_wide, "is-wide "),
+            when(self.is_wide(server), "is-wide "),
             when(has_one_value, "has-one-value "),
+            when(server.writes.is_empty() && !server.values.is_empty(), "is-unwritten "),
             when(self.is_voter(server), "is-voter "),
             when(self.unfolds(&server.members), "has-members "),
             when(matches!(server.check, Some((_, true))), "has-check "),

@@ -23,7 +23,7 @@ impl Painter<'_> {
         };
         // The writes of clients that go on for ever are routine, until something is wrong.
         let matters = self.run.cut_off.is_empty()
-            || self.options.controls == Controls::Usual
+            || matches!(self.options.controls, Controls::Hidden | Controls::Usual)
             || self.options.hides_commands
             || server.writes.iter().any(|write| write.role != Role::Hold || write.is_erased)
             || self.scene.clients.iter().any(|client| {
@@ -33,9 +33,9 @@ impl Painter<'_> {
             parts.push(tag("ol", "writes", server.writes.iter().map(|write| self.write(write))));
         }
         let meaning = self.tiers.system.and_then(|system| system.token_meaning());
-        // A program with `fence` chooses its own tokens, and a first story explains them itself.
-        let meaning =
-            meaning.filter(|_| !self.run.names().fences && self.options.controls != Controls::Few);
+        // A program with `fence` chooses its own tokens, and a story explains them itself.
+        let is_explained = matches!(self.options.controls, Controls::Few | Controls::Hidden);
+        let meaning = meaning.filter(|_| !self.run.names().fences && !is_explained);
         if let Some(meaning) =
             meaning.filter(|_| server.writes.iter().any(|own| own.token.is_some()))
         {

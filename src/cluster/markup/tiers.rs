@@ -7,7 +7,7 @@ use lockscope_diagram::{Element, tag};
 
 use super::html::{nothing, when, words};
 use super::painter::{Controls, Options, Painter, ShapePainters};
-use crate::scene::Scene;
+use crate::scene::{Scene, Server};
 use crate::tiers::Tiers;
 use crate::traffic::usual_travel;
 
@@ -42,6 +42,7 @@ pub(crate) fn cluster(
     let above = (0..tiers.clients).flat_map(|index| [painter.tier(index), painter.band(index)]);
     let below = (tiers.clients + 1..tiers.rows.len())
         .flat_map(|index| [painter.band(index - 1), painter.tier(index)]);
+    let has_two_tiers = tiers.rows.len() > tiers.clients + 2;
     let mut parts = vec![
         counts,
         painter.rule(),
@@ -49,7 +50,7 @@ pub(crate) fn cluster(
         painter.shape_or_nothing(|shapes| (shapes.replication)(&painter)),
         tag("div", "above", above),
         painter.clients(),
-        tag("div", "below", below),
+        tag("div", &["below", when(has_two_tiers, " has-two-tiers")].concat(), below),
     ];
     parts.extend(options.menu.and_then(|place| painter.menu(place)));
     let mut waits = scene.servers.iter().flat_map(|server| &server.insides.waits);
@@ -65,7 +66,9 @@ pub(crate) fn cluster(
         when(tiers.rows.len() > 2, "has-third-tier "),
         when(tiers.machines > 0, "has-machines "),
         when(options.controls == Controls::All, "has-all-controls "),
+        when(options.controls == Controls::Hidden, "hides-buttons "),
         when(options.side.is_some(), "is-choosing "),
+        when(painter.is_narrow(), "is-narrow "),
     ];
     // With `:has()` in place of these, each new message would make the browser style all nodes again.
     let cards = if tiers.is_crowd { 0 } else { scene.clients.len() };
@@ -80,6 +83,18 @@ pub(crate) fn cluster(
 }
 
 impl Painter<'_> {
+    /// Whether the picture has only two cards, and one small server in each other row.
+    fn is_narrow(&self) -> bool {
+        let is_small = |server: &Server| {
+            !self.is_wide(server)
+                && self.tiers.row(server.node).is_some_and(|row| self.tiers.rows[row].len() == 1)
+        };
+        self.scene.clients.len() == 2
+            && self.tiers.machines < 2
+            && !self.tiers.has_queue
+            && self.scene.servers.iter().all(is_small)
+    }
+
     /// Independent servers share no box, so their rule stands above them.
     fn rule(&self) -> Element {
         if !self.run.names().deployment.is_independent() || self.tiers.clients == 0 {
@@ -140,8 +155,8 @@ fn give_tab_stop(cluster: &mut Element, options: &Options, scene: &Scene) {
         .focus
         .iter()
         .cloned()
-        .chain(["deed".into()])
-        .chain(clients.map(|node| format!("node {}", node.0)));
+        .chain(options.targets.iter().map(|node| format!("menu {}", node.0)))
+        .chain(clients.flat_map(|node| ["node", "menu"].map(|stop| format!("{stop} {}", node.0))));
     let stop = wanted.find_map(|stop| {
         let is_it = |(name, value): &(&str, String)| *name == "data-stop" && *value == stop;
         buttons.iter().position(|button| button.attributes.iter().any(is_it))

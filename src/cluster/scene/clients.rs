@@ -104,8 +104,6 @@ impl Reading<'_> {
             validity: deadline.and_then(|_| self.validity(node)),
             loss: held.filter(|_| belief == Belief::Stale).and_then(|hold| self.loss(hold.grant)),
             has_released: belief == Belief::None && !self.tiers.is_crowd && self.has_released(node),
-            goes_on_regardless: matches!(belief, Belief::Suspended | Belief::Lost)
-                && self.is_at_work(node),
             value_read: self.value_read(node),
             is_woken,
         }
@@ -127,24 +125,6 @@ impl Reading<'_> {
     fn named_places(&self, node: ProcId) -> Vec<Option<usize>> {
         let tasks = self.tiers.named_steps[usize::from(node.0)].iter().enumerate();
         tasks.map(|(task, steps)| steps.step_at(current_line(self.world, node, task)?)).collect()
-    }
-
-    fn is_at_work(&self, node: ProcId) -> bool {
-        let state = self.account.node(node);
-        matches!(state.activity, Some(Activity::Read | Activity::Work | Activity::Write))
-            && state.write != WriteFate::Rejected
-            && !state.is_halted()
-            && !self.stops_in_this_instant(node)
-    }
-
-    /// Whether the client ends a task or leaves its critical section later in this same instant. A
-    /// program that stops on losing the lock does so one event after its library reports the loss.
-    fn stops_in_this_instant(&self, node: ProcId) -> bool {
-        let later = self.run.record.events[self.moment.count()..].iter();
-        later.take_while(|event| event.at == self.moment.at).any(|event| {
-            event.node == node
-                && matches!(event.what, What::End(_) | What::Note(Testimony::Close(..)))
-        })
     }
 
     /// How a client's attempt at a majority lock stands. A typed program counts by itself and
@@ -208,9 +188,9 @@ impl Reading<'_> {
 
     fn loss(&self, grant: Grant) -> Option<(Micros, &'static str)> {
         match self.end_of(grant)? {
-            (_, TruthEnd::Expired(at)) => Some((at, "expired")),
+            (_, TruthEnd::Expired(at)) => Some((at, "but it expired")),
             // A grant that ends as it begins was only assumed, so there was nothing to lose.
-            (at, _) => (at > self.run.record.event(grant.0).at).then_some((at, "lost it")),
+            (at, _) => (at > self.run.record.event(grant.0).at).then_some((at, "but lost it")),
         }
     }
 

@@ -1,6 +1,6 @@
 //! A lock server's keys, queues and partitions.
 
-use lockscope_core::judge::{Ask, LockId, Seat, Testimony, TruthEnd};
+use lockscope_core::judge::{Ask, Grant, LockId, Seat, Testimony, TruthEnd};
 use lockscope_core::run::{NodeKind, event};
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, Timer, What};
 use lockscope_core::systems::Fact;
@@ -235,21 +235,30 @@ impl<'r> Reading<'r> {
     /// Keeps the holder that has just gone in its place, so that the learner sees why the next one
     /// wakes. An expired entry stays for as long as its client thinks that it has the lock.
     fn add_gone(&self, lock: LockId, entries: &mut Vec<Entry>) {
-        let record = &self.run.record;
-        let is_stale = |grant| self.account.stale().any(|hold| hold.grant == grant);
         let has_stale = self.account.stale().next().is_some();
         let is_recent = |event: &Event<Testimony>| event.at.plus(LINGER) >= self.moment.at;
-        let mut past = self.past().take_while(|(_, event)| has_stale || is_recent(event));
-        let freed = past.find_map(|(id, event)| match event.note()? {
-            Testimony::Free(grant, why)
-                if event::lock(record, id, event) == Some(lock)
-                    && (is_recent(event) || is_stale(*grant)) =>
+        let mut is_last = true;
+        for (id, event) in self.past().take_while(|(_, event)| has_stale || is_recent(event)) {
+            if let Some(Testimony::Free(grant, why)) = event.note()
+                && event::lock(&self.run.record, id, event) == Some(lock)
             {
-                Some((id, event, *grant, why))
+                let is_stale = self.account.stale().any(|hold| hold.grant == *grant);
+                if std::mem::take(&mut is_last) && is_recent(event) || is_stale {
+                    self.add_gone_holder(lock, id, (*grant, why), entries);
+                }
             }
-            _ => None,
-        });
-        let Some((id, event, grant, why)) = freed else { return };
+        }
+    }
+
+    fn add_gone_holder(
+        &self,
+        lock: LockId,
+        id: EventId,
+        (grant, why): (Grant, &TruthEnd),
+        entries: &mut Vec<Entry>,
+    ) {
+        let (record, event) = (&self.run.record, self.run.record.event(id));
+        let stale = self.account.stale().find(|hold| hold.grant == grant);
         let Some(client) = event::grantee(record, grant) else { return };
         let before =
             record.events[..id.0 as usize].iter().rev().find_map(|event| match event.note()? {
@@ -260,7 +269,7 @@ impl<'r> Reading<'r> {
             });
         let Some(seat) = before.flatten() else { return };
         let gone = match why {
-            TruthEnd::Expired(_) if is_stale(grant) => {
+            TruthEnd::Expired(_) if stale.is_some() => {
                 News { text: self.expiry(), until: Micros(u64::MAX) }
             }
             TruthEnd::Expired(_) => News::at(event, self.expiry()),
@@ -268,8 +277,7 @@ impl<'r> Reading<'r> {
         };
         entries.retain(|entry| (entry.client, entry.number) != (client, seat.number));
         // A stale holder still sends this token, so the learner can compare it with the next one.
-        let token =
-            self.account.stale().find(|hold| hold.grant == grant).and_then(|hold| hold.token);
+        let token = stale.and_then(|hold| hold.token);
         entries.insert(0, Entry { token, ..self.gone(seat, event, gone) });
     }
 

@@ -343,8 +343,6 @@ pub struct Client {
     pub validity: Option<[Micros; 3]>,
     /// It has released its last lock, and not asked again.
     pub has_released: bool,
-    /// Its library has reported the lock as suspended or lost, and its program is still at work.
-    pub goes_on_regardless: bool,
     /// When and how it has lost the lock that it still thinks it has.
     pub loss: Option<(Micros, &'static str)>,
     /// The value that it has read from the only cell, until it sends its write.

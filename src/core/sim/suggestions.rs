@@ -4,7 +4,12 @@ use strsim::levenshtein;
 
 /// Formats names for an error message: `a`, `b` and `c`, each in backquotes.
 pub fn list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    let names: Vec<String> = names.into_iter().map(|n| format!("`{n}`")).collect();
+    listed(&mut names.into_iter())
+}
+
+/// The public functions are generic, so the page would have a copy of their bodies for each caller.
+fn listed(names: &mut dyn Iterator<Item = &str>) -> String {
+    let names: Vec<String> = names.map(|n| format!("`{n}`")).collect();
     match names.split_last() {
         None => "none".into(),
         Some((last, [])) => last.clone(),
@@ -21,7 +26,11 @@ const LONGEST_NAME: usize = 60;
 /// Suggests alternatives to an unknown name: all names if there are few, otherwise the nearest.
 /// `what` names their kind, as in `nodes`.
 pub fn instead<'a>(word: &str, what: &str, names: impl IntoIterator<Item = &'a str>) -> String {
-    let mut names: Vec<&str> = names.into_iter().filter(|name| !name.is_empty()).collect();
+    alternatives(word, what, &mut names.into_iter())
+}
+
+fn alternatives(word: &str, what: &str, names: &mut dyn Iterator<Item = &str>) -> String {
+    let mut names: Vec<&str> = names.filter(|name| !name.is_empty()).collect();
     // Truncate the word, because an overlong word is close to no name anyway.
     let word = word.get(..LONGEST_NAME).unwrap_or(word);
     let meant = meant(word, names.iter().copied());
@@ -63,11 +72,15 @@ const ELSEWHERE: [(&str, &str); 16] = [
 
 /// A "did you mean" hint if a valid name is a near match or a synonym. Otherwise an empty string.
 pub fn meant<'a>(word: &str, names: impl IntoIterator<Item = &'a str>) -> String {
+    near_match(word, &mut names.into_iter())
+}
+
+fn near_match(word: &str, names: &mut dyn Iterator<Item = &str>) -> String {
     let far = |name: &str| {
         let same = ELSEWHERE.contains(&(word, name));
         if same { (false, 1) } else { (true, levenshtein(word, name)) }
     };
-    let near = names.into_iter().map(|name| (far(name), name)).min();
+    let near = names.map(|name| (far(name), name)).min();
     match near {
         Some(((other, far), name))
             if 0 < far && far <= 2 && (!other || far < word.len().div_ceil(2)) =>

@@ -28,9 +28,10 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
         _ => (Some(lesson.hook.as_str()), &[][..]),
     };
     // The buttons wait for the program.
-    let stage = still_pictures(&state, &state.cluster_options()).with("inert", "");
+    let stage = still_pictures(&state, &state.guided_cluster_options()).with("inert", "");
     Some(Opening {
         hook,
+        button: state.main_button().label,
         blocks: [if has_intro { &lesson.intro } else { &[] }, part],
         pictures: [stage.clone(), stage],
     })

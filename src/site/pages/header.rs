@@ -17,8 +17,9 @@ pub const AREAS: &str = "<!--areas-->";
 pub const SHORTCUT: &str = "<!--shortcut-->";
 pub(super) const START_PAGE: &str = "index.html";
 
-/// The header's HTML. `home` is the way to the start page, and is empty on that page.
-pub fn header(home: &str) -> String {
+/// The header's HTML. `home` is the way to the start page, and is empty on that page. A
+/// phone has only the menu of a header that `is_folded`, in the row above the page's picture.
+pub fn header(home: &str, is_folded: bool) -> String {
     let brand = text_tag("a", "brand", strings::NAME).with("href", format!("{home}#/"));
     let up = home.trim_end_matches(START_PAGE);
     let help = text_tag("a", "", strings::OPEN_HELP).with("href", format!("{up}{HELP}"));
@@ -29,11 +30,13 @@ pub fn header(home: &str) -> String {
     let close = button("quietly close-popover", strings::CLOSE).with("popovertargetaction", "hide");
     // A small window has no room for search and help in the header, so its menu has them.
     let work = text_tag("a", "", "Save my work").with("href", format!("{up}lessons/{PAGE}.html"));
-    let links = [search_link(home), work.with("id", "save-work"), help.clone(), about];
+    let start = text_tag("a", "to-start", "Start page").with("href", format!("{home}#/"));
+    let links = [start, search_link(home), work.with("id", "save-work"), help.clone(), about];
     let in_menu = tag("div", "menu-only", links.into_iter().chain([report::link(up), close]));
     format!(
-        "<header class=\"top\" lang=\"en\">{}\
+        "<header class=\"top{}\" lang=\"en\">{}\
          <nav id=\"areas\" popover aria-label=\"Lockscope\">{AREAS}{}</nav>{SHORTCUT}{}{}{}{}</header>",
+        if is_folded { " is-folded" } else { "" },
         html(&brand.with("translate", "no")),
         html(&in_menu),
         html(&search(home)),

@@ -17,7 +17,7 @@ use lockscope_documents::{real_server, scoreboard};
 use lockscope_lesson::{Lesson, RaceSearch, Standings};
 
 use super::opening::{Opening, first_screen, trouble_note};
-use super::static_page::{Shell, app, document, page};
+use super::static_page::{Shell, app, document, document_with_slide, page};
 use super::teacher::TEACHER;
 use super::worksheet::{HAND_OUT, worksheet_file};
 
@@ -39,7 +39,8 @@ pub fn lesson_page(lesson: &Lesson, first: Option<&Opening<'_>>, shell: &Shell<'
     let static_part = tag("div", "static-part", [patterns()])
         .holding(first.map(|first| first_screen(lesson, first)))
         .holding([text.with("id", "read")]);
-    document(shell, &lesson.title, &lesson.hook, [static_part, app()])
+    let write = if first.is_some() { document_with_slide } else { document };
+    write(shell, &lesson.title, &lesson.hook, [static_part, app()])
 }
 
 fn text(lesson: &Lesson, note: Option<Element>) -> Element {

@@ -13,6 +13,6 @@ pub(crate) fn not_found_page(address: Option<&str>, style: &str) -> String {
     let home = format!("{}/", address.unwrap_or_default().trim_end_matches('/'));
     include_str!("not_found.html")
         .replace("{{style}}", style)
-        .replace("{{header}}", &header(START_PAGE))
+        .replace("{{header}}", &header(START_PAGE, false))
         .replace("{{home}}", &escape(&home))
 }

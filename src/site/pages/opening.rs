@@ -7,6 +7,7 @@ use lockscope_lesson::{Block, Lesson};
 use super::still_frame::StillFrame;
 
 const LOADING: &str = "Loading the simulation…";
+const PRESSED: &str = "The lesson goes on as soon as the simulation has loaded.";
 const READ: &str = "Read as one page";
 const TRY_AGAIN: &str = "Try again";
 
@@ -17,11 +18,13 @@ pub struct Opening<'l> {
     pub hook: Option<&'l str>,
     /// The introduction, and the words of the first part. Either may be empty.
     pub blocks: [&'l [Block]; 2],
+    /// What the main button says.
+    pub button: String,
     /// The picture for a window, and the one for a phone. The page fits the first to any size.
     pub pictures: [Element; 2],
 }
 
-/// The slide, with the download's progress in place of the main button.
+/// The slide, with the download's progress on its main button.
 pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>) -> Element {
     let prose = Prose { lesson, links: false };
     let blocks = opening.blocks.iter().filter(|blocks| !blocks.is_empty());
@@ -33,12 +36,21 @@ pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>) -> Element {
         top: vec![tag("div", "words-head", [read])],
         body: vec![slide],
         options: Vec::new(),
-        foot: vec![loading()],
+        foot: first_press(&opening.button).into_iter().chain([loading()]).collect(),
         pictures: opening.pictures[0].clone(),
         caption: None,
         steps: None,
     };
-    tag("div", "opening", [tag("main", "stage-frame has-story", frame.regions())])
+    tag("div", "opening", [tag("main", "stage-frame has-story is-bare", frame.regions())])
+}
+
+/// The main button, and the note that a press opens. That needs no script, so no press comes too
+/// early. `static/boot.js` tells the program whether the note is open.
+fn first_press(label: &str) -> [Element; 2] {
+    let button = text_tag("button", "main-button primary", label).with("type", "button");
+    let note = text_tag("p", "aloud", PRESSED).with("id", "pressed").with("popover", "manual");
+    let button = button.with("popovertarget", "pressed").with("popovertargetaction", "show");
+    [note.with("role", "status"), button]
 }
 
 /// The download's progress, which `static/loader.js` keeps up to date.

@@ -38,7 +38,17 @@ pub(super) fn document(
     about: &str,
     body: impl IntoIterator<Item = Element>,
 ) -> String {
-    around(shell, title, about, &header(shell.home), body)
+    around(shell, title, about, &header(shell.home, false), body)
+}
+
+/// A [`document`] that opens on a lesson's first slide.
+pub(super) fn document_with_slide(
+    shell: &Shell<'_>,
+    title: &str,
+    about: &str,
+    body: impl IntoIterator<Item = Element>,
+) -> String {
+    around(shell, title, about, &header(shell.home, true), body)
 }
 
 /// A page that is meant for an iframe on another site.

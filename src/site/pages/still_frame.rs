@@ -51,7 +51,6 @@ pub fn still_pictures(state: &State, options: &Options) -> Element {
     if has_both || !has_cluster_in_front {
         parts.push(tag("div", "diagram-pane", [still_diagram(state, has_both)]));
     }
-    parts.extend(cluster.steps(moment, options));
     let front = if has_cluster_in_front { "cluster-stage" } else { "diagram-stage" };
     let class =
         format!("stage has-pictures is-still {front} {}", if has_both { "has-both" } else { "" });

@@ -24,7 +24,9 @@ pub fn still_playground(play: &Play, heading: [Element; 2]) -> Vec<Element> {
         frame.top = heading.into_iter().chain([markup::tabs(play, 0)]).collect();
         frame.foot.extend(notes());
         let regions = frame.regions().into_iter().chain([patterns()]);
-        tag("div", "stage-frame play", regions).with("data-still", "").with("data-stage", "")
+        tag("div", "stage-frame play is-bare", regions)
+            .with("data-still", "")
+            .with("data-stage", "")
     });
     // In a template, the ids of a still do not clash with those of the one on screen.
     first.into_iter().chain(frames.map(|frame| tag("template", "", frame.regions()))).collect()
@@ -59,7 +61,9 @@ fn still(play: &Play, has_next: bool) -> StillFrame {
 /// Only the button that does the same as the main button works without the program.
 fn disable_other_buttons(element: &mut Element, act: Option<&str>) {
     let does_act = |(name, value): &(&str, String)| *name == "data-act" && Some(&**value) == act;
-    if element.tag == "button" && !element.attributes.iter().any(does_act) {
+    if element.tag != "button" {
+        element.attributes.retain(|(name, _)| *name != "data-act");
+    } else if !element.attributes.iter().any(does_act) {
         element.attributes.push(("disabled", String::new()));
     }
     element.children.iter_mut().for_each(|child| disable_other_buttons(child, act));

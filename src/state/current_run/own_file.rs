@@ -23,15 +23,15 @@ struct Reply {
 impl OwnFile {
     /// Parses a reply of [`lesson::read_for_page`]. The reply has a lesson if the file can run.
     pub fn from_reply(reply: &str) -> Option<(OwnFile, Option<Lesson>)> {
-        let Reply { name, problems, lesson } = serde_json::from_str(reply).ok()?;
-        let lesson = lesson.as_deref().map(lesson::unpack_without_terms).transpose().ok()?;
+        let Reply { name, problems, lesson } = lesson::unpack_in_page(reply).ok()?;
+        let lesson = lesson.as_deref().map(lesson::unpack_in_page).transpose().ok()?;
         Some((OwnFile { name, problems }, lesson))
     }
 }
 
 /// The packed lesson in a reply of [`lesson::read_for_page`].
 pub fn packed_lesson(reply: &str) -> Option<String> {
-    serde_json::from_str::<Reply>(reply).ok()?.lesson
+    lesson::unpack_in_page::<Reply>(reply).ok()?.lesson
 }
 
 /// Whether a file is meant as saved work.

@@ -42,7 +42,7 @@ pub fn latin_key(key: &str, code: &str) -> String {
     let is_other_script = key.chars().all(|letter| letter.is_alphabetic() && !letter.is_ascii());
     code.strip_prefix("Key")
         .filter(|_| is_other_script)
-        .map_or_else(|| key.into(), str::to_lowercase)
+        .map_or_else(|| key.into(), str::to_ascii_lowercase)
 }
 
 /// Maps a key press in a lesson to its command, if any. `letters` enables single-character

@@ -50,8 +50,16 @@ const VERBOSITY: Setting = Setting {
 pub const LETTERS: Setting =
     Setting { key: "letters", label: crate::strings::LETTERS, choices: ON_OFF, default: "on" };
 
+/// Whether a story shows all controls, and not only those that its part asks for.
+pub const EXPLORE: Setting = Setting {
+    key: "explore",
+    label: "Explore: show all controls",
+    choices: ON_OFF,
+    default: "off",
+};
+
 /// All settings, in the order of the dialog.
-pub const ALL: &[Setting] = &[THEME, MOTION, VERBOSITY, LETTERS];
+pub const ALL: &[Setting] = &[THEME, MOTION, VERBOSITY, LETTERS, EXPLORE];
 
 impl Setting {
     /// The choice with this stored value, if there is one.

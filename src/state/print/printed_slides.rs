@@ -146,7 +146,7 @@ fn still_options(state: &State) -> Options {
     Options {
         is_only_shown: true,
         reduced_motion: true,
-        offer: None,
+        targets: Vec::new(),
         marked: None,
         invited: None,
         ..state.cluster_options()

@@ -1,6 +1,6 @@
 //! The learner's runs, called branches: names, opens, deletes and judges them.
 
-use lockscope_core::run::{Branch, RunKey};
+use lockscope_core::run::{Branch, RunKey, parse_edit};
 use lockscope_lesson::Lesson;
 use lockscope_narrate as narrate;
 use lockscope_narrate::Tone;
@@ -122,7 +122,7 @@ impl State {
     }
 }
 
-/// The default name of a run: `A long pause, with: set resource.check token`.
+/// The default name of a run: `A long pause, with “Reject stale writes”`.
 pub fn name_of(lesson: &Lesson, run_key: &RunKey) -> String {
     let Some(variant) = lesson.variant_index(&run_key.variant) else {
         return run_key.variant.clone();
@@ -138,5 +138,18 @@ pub fn name_of(lesson: &Lesson, run_key: &RunKey) -> String {
             None => more.push(edit),
         }
     }
-    strings::branch_name(title, &more, &missing, run_key.edits.is_empty(), run_key.seed)
+    let in_words = |edit: &str| edit_in_words(lesson, &run_key.variant, edit);
+    strings::branch_name(title, [&more, &missing], &in_words, run_key)
+}
+
+/// A fix by the title of its switch, and any other edit as a sentence without its full stop.
+fn edit_in_words(lesson: &Lesson, variant: &str, text: &str) -> String {
+    if let Some(fix) = lesson.defences.iter().find(|fix| fix.edit.text == text) {
+        return fix.title.clone();
+    }
+    let sentence = lesson.compile(variant, &[]).ok().and_then(|compiled| {
+        let nodes = Vec::from_iter(compiled.names.nodes.iter().map(|node| node.id.as_str()));
+        Some(narrate::edit_sentence(&compiled.names, &parse_edit(text, &nodes).ok()?))
+    });
+    sentence.as_deref().unwrap_or(text).trim_end_matches('.').into()
 }

@@ -19,7 +19,7 @@ impl EditionBranch {
     pub fn name(&self) -> String {
         let key = &self.branch.run_key;
         let edits: Vec<&str> = key.edits.iter().map(String::as_str).collect();
-        let built = || strings::branch_name(&key.variant, &edits, &[], edits.is_empty(), key.seed);
+        let built = || strings::branch_name(&key.variant, [&edits, &[]], &str::to_owned, key);
         self.branch.name.clone().unwrap_or_else(built)
     }
 

@@ -41,6 +41,8 @@ pub enum StageAction {
     /// Brings a picture to the front. Another may stay beside it.
     Front(View),
     Timing(TimingChange),
+    /// The learner has turned *Explore* on or off. The page remembers that, for all lessons.
+    Explore(bool),
 }
 
 /// Changes the timing diagram. Every change except `Uncover` also shows it.

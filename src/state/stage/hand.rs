@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockscope_cluster::{Act, Offer, Remark, hand};
+use lockscope_cluster::{Act, DeedTarget, Remark, hand};
 use lockscope_core::run::{Edit, Run, event};
 use lockscope_core::sim::{Event, Micros, ProcId, What};
 use lockscope_narrate::Tone;
@@ -33,9 +33,6 @@ impl State {
         }
         if self.story_does(act) {
             return self.follow_story(act);
-        }
-        if act == Act::Deed {
-            return;
         }
         // An attempt replaces the previous fault. In the workbench, faults accumulate instead.
         if self.has_goal() && !self.is_travelling() && !self.workbench.is_open() {
@@ -102,12 +99,10 @@ impl State {
 
     /// Whether the story's next step is this very act: its deed, or the end of its own pause.
     fn story_does(&self, act: Act) -> bool {
-        self.has_story()
-            && self.is_at_slide()
-            && (act == Act::Deed || self.story_act() == Some(act))
+        self.has_story() && self.is_at_slide() && self.story_act() == Some(act)
     }
 
-    fn is_at_slide(&self) -> bool {
+    pub(super) fn is_at_slide(&self) -> bool {
         self.shows_slide()
             && self.story.fit() != Fit::Other
             && !self.is_travelling()
@@ -119,19 +114,19 @@ impl State {
         self.current.written()[variant_index(self.lesson(), &self.deed()?.variant)].as_ref()
     }
 
-    /// The slide's deed, as a button on the thing that it concerns. A goal has its own means.
-    pub(crate) fn offer(&self) -> Option<Offer> {
-        let deed = self.deed().filter(|deed| deed.goal.is_none() && self.is_at_slide())?;
-        let (edits, cluster) = (&self.show().run.compiled.edits, self.cluster()?);
+    /// What the slide's deed concerns in the cluster.
+    pub(super) fn deed_target(&self) -> Option<DeedTarget> {
+        let (deed, cluster) = (self.deed()?, self.cluster()?);
+        let given = &self.current.written()[self.slide().variant].as_ref()?.compiled.edits;
         let all = self.deeds_run().into_iter().flat_map(|run| &run.compiled.edits);
-        let added = Vec::from_iter(all.filter(|edit| !edits.contains(edit)));
-        cluster.offer(&deed.button, deed.on.as_deref(), &added)
+        let added = Vec::from_iter(all.filter(|edit| !given.contains(edit)));
+        cluster.deed_target(deed.on.as_deref(), &added)
     }
 
     fn story_act(&self) -> Option<Act> {
         let (run, happened) = (&self.show().run, self.head().event.map_or(0, |e| e as usize + 1));
         if self.deed().is_some_and(|deed| deed.goal.is_none()) {
-            return self.offer()?.same_as;
+            return self.deed_target()?.same_as;
         }
         let next = self.slide_at(self.fits().after(self.story.slide()));
         let until = self.fits().event(next).filter(|_| next.variant == self.slide().variant)?;

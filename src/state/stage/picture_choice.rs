@@ -2,7 +2,7 @@
 
 use super::{PictureChoice, Size, View};
 use crate::State;
-use crate::action::StageAction;
+use crate::action::{StageAction, WorkbenchAction};
 
 impl Size {
     /// On a phone the stage's height changes with the words above it, so the diagram keeps its rows
@@ -23,6 +23,12 @@ impl State {
             StageAction::Tab(view) => self.choose_picture(PictureChoice::Tab(view)),
             StageAction::Front(view) => self.choose_picture(PictureChoice::Front(view)),
             StageAction::Timing(change) => self.reduce_timing(change),
+            StageAction::Explore(true) => {}
+            // The controls that lead back from another picture are about to go.
+            StageAction::Explore(false) => {
+                self.reduce_workbench(WorkbenchAction::Open(false));
+                self.open_picture(None);
+            }
         }
     }
 

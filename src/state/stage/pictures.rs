@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use lockscope_cluster::{Cluster, Moment, Options};
+use lockscope_cluster::{Cluster, Controls, Moment, Options};
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
+use lockscope_core::sim::{EventId, ProcId};
 use lockscope_diagram::is_crowd;
 use lockscope_lesson::{Beat, Detail, PictureKind, anchor};
 
@@ -178,6 +179,24 @@ impl State {
         self.options_for_cluster(self.has_story() && !self.lesson().is_quiz())
     }
 
+    /// The same while the learner follows the story, and has not asked for all controls.
+    pub fn guided_cluster_options(&self) -> Options {
+        let is_at_rest = !self.playback().playing && !self.stage.stepped() && self.is_at_slide();
+        let rests_at = self.head().event.filter(|_| is_at_rest);
+        let rests_at = rests_at.map(|event| (EventId(event), self.slide_text()));
+        Options { controls: Controls::Hidden, rests_at, ..self.cluster_options() }
+    }
+
+    /// The nodes among which a goal asks the learner to choose.
+    fn targets_of_goal(&self) -> Vec<ProcId> {
+        let asks = self.has_goal()
+            && self.shows_slide()
+            && !self.playback().playing
+            && self.number_of_goal().is_none()
+            && !self.deed_is_done();
+        asks.then(|| self.deed_target()).flatten().map_or_else(Vec::new, |target| target.row)
+    }
+
     /// The options for drawing the cluster. With `hides_details`, lock values and validity sums are
     /// hidden unless they are being explained or `wants_details` is true.
     pub fn options_for_cluster(&self, hides_details: bool) -> Options {
@@ -201,12 +220,11 @@ impl State {
             ),
             hides_deadlines: self.withholds_validity(),
             more_faults: !self.page.is_presenting(),
-            is_only_shown: is_asking || self.is_too_late() && self.offer().is_none(),
+            is_only_shown: is_asking || self.is_too_late(),
             marked: mark.and_then(|id| self.show().run.names().find(id)),
             invited: self.invited(),
-            offer: self.offer(),
+            targets: self.targets_of_goal(),
             clocks: self.shows_clocks(),
-
             ..Options::default()
         }
     }

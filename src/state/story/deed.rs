@@ -110,8 +110,6 @@ impl State {
         let mut defences = self.defences().into_iter();
         let first = defences.clone().next();
         let on = defences.find(|(_, defence)| self.edits().contains(&defence.edit.text));
-        let harm_seen = first_harm(&self.show().run)
-            .is_some_and(|e| self.show().time(e) <= self.playback().seen);
         let in_story = self.story.slide > 0
             && !matches!(self.slide().content, Content::Question(_) | Content::Card(_));
         match self.story.fit {
@@ -121,10 +119,27 @@ impl State {
             }
             Fit::Exact | Fit::Retimed if in_story => {
                 let working = || self.working_defence().filter(|(_, fix)| !self.teaches_later(fix));
-                on.or_else(|| harm_seen.then(working).flatten())
+                on.or_else(|| self.has_seen_harm().then(working).flatten())
             }
             Fit::Exact | Fit::Retimed => None,
         }
+    }
+
+    /// That switch, in the part that has just turned it on, and once a run of the learner's own
+    /// has come to harm.
+    pub fn taught_defence(&self) -> Option<(usize, &Defence)> {
+        let has = |slide: usize, fix: &Defence| {
+            own_edits(self.lesson(), self.slide_at(slide).variant).contains(&fix.edit.text)
+        };
+        let now = self.story.slide;
+        self.offered_defence().filter(|(_, fix)| match self.story.fit {
+            Fit::Other => self.edits().contains(&fix.edit.text) || self.has_seen_harm(),
+            _ => has(now, fix) && !has(now.saturating_sub(1), fix),
+        })
+    }
+
+    fn has_seen_harm(&self) -> bool {
+        first_harm(&self.show().run).is_some_and(|e| self.show().time(e) <= self.playback().seen)
     }
 
     /// Whether a deed in a later run applies this fix. The story has not explained it yet.

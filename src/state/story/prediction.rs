@@ -97,14 +97,16 @@ impl State {
         answers.position(|answer| lockscope_lesson::unmet(run, &answer.when).is_none())
     }
 
-    /// Sets the guess against the run, and says why.
-    pub fn feedback(&self, question: usize) -> String {
+    /// Whether the learner was right. A class votes instead, and has no guess.
+    pub fn result_of_guess(&self, question: usize) -> Option<bool> {
+        self.has_guessed_right(question).filter(|_| !self.page.is_presenting())
+    }
+
+    /// Why the learner's answer is wrong, or else why the right one is right.
+    pub fn feedback(&self, question: usize) -> &str {
         let guess = self.guess_for(question).filter(|_| !self.page.is_presenting());
-        let expected = guess.and(self.has_guessed_right(question));
         let predict = &self.lesson().predictions[question];
-        let own = guess.and_then(|guess| predict.answers.get(guess)?.why.as_ref());
-        let words = if predict.asks_why() { strings::reason_feedback } else { strings::feedback };
-        words(expected, own.unwrap_or(&predict.why))
+        guess.and_then(|guess| predict.answers.get(guess)?.why.as_ref()).unwrap_or(&predict.why)
     }
 
     pub(super) fn question_text(&self, question: usize) -> String {
@@ -118,6 +120,10 @@ impl State {
     pub(crate) fn feedback_text(&self, question: usize) -> String {
         let answers = &self.lesson().predictions[question].answers;
         let right = self.right_answer(question).map_or("", |answer| &answers[answer].text);
-        strings::titled(right, &self.feedback(question))
+        let reason = strings::titled(right, self.feedback(question));
+        match self.result_of_guess(question) {
+            Some(is_right) => strings::titled(strings::result_of_guess(is_right), &reason),
+            None => reason,
+        }
     }
 }

@@ -228,7 +228,7 @@ impl Animation {
         self.frames.want(state.playback().playing && in_sight || inner.pull.is_some_and(|p| p.due));
     }
 
-    fn frame(&self, millis: f64) {
+    fn frame(&self, millis: Option<f64>) {
         let mut inner = self.inner.borrow_mut();
         if inner.pull.is_some() {
             let actions = self.pulled(&mut inner);
@@ -240,6 +240,8 @@ impl Animation {
         if !state.playback().playing {
             return;
         }
+        // The first frame shows the press that started time. Moving on would render it twice.
+        let Some(millis) = millis else { return self.frames.want(true) };
         let action = inner.progress.advance(&state, millis, browser::reduced_motion());
         // Scroll before writing to the DOM, to avoid a second layout in this frame.
         self.follow(&inner);

@@ -11,8 +11,6 @@ use super::flush::flush_renders;
 
 /// The cap on one frame's duration, so that a hidden tab resumes where it stopped.
 const LONGEST_MILLIS: f64 = 200.0;
-/// The duration of the first frame, so that it already shows movement.
-const FIRST_MILLIS: f64 = 16.0;
 
 #[derive(Default)]
 struct Timing {
@@ -22,7 +20,7 @@ struct Timing {
     last: Cell<Option<f64>>,
 }
 
-/// Reports the milliseconds between two frames.
+/// Reports the milliseconds between two frames. A first frame has none.
 pub struct Frames {
     timing: Rc<Timing>,
     tick: Closure<dyn FnMut(f64)>,
@@ -30,7 +28,7 @@ pub struct Frames {
 
 impl Frames {
     /// No frame comes before the first call of [`Frames::want`].
-    pub fn new(on_frame: impl Fn(f64) + 'static) -> Frames {
+    pub fn new(on_frame: impl Fn(Option<f64>) + 'static) -> Frames {
         let timing = Rc::new(Timing::default());
         let shared = timing.clone();
         let tick = Closure::new(move |now: f64| {
@@ -41,7 +39,7 @@ impl Frames {
                 return;
             }
             let last = shared.last.replace(Some(now));
-            on_frame(last.map_or(FIRST_MILLIS, |last| LONGEST_MILLIS.min((now - last).max(0.0))));
+            on_frame(last.map(|last| LONGEST_MILLIS.min((now - last).max(0.0))));
         });
         Frames { timing, tick }
     }

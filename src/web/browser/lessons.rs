@@ -38,7 +38,7 @@ pub async fn fetch(id: &str, wanted: Option<u32>) -> Result<(Lesson, String), St
 async fn packed(id: &str, stem: &str) -> Result<(Lesson, String), String> {
     let text = text_of(site::fetch_lesson(stem)).await;
     let text = text.map_err(|why| strings::not_loaded(&strings::lesson(id), &why))?;
-    let lesson = lesson::unpack_without_terms(&text)
+    let lesson = lesson::unpack_in_page(&text)
         .map_err(|why| strings::not_readable(&strings::lesson(id), &why))?;
     Ok((lesson, text))
 }

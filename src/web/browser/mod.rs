@@ -7,6 +7,7 @@ mod device;
 pub(super) mod diagram_scroll;
 pub(super) mod dispatch;
 mod dom;
+pub(super) mod dom_tree;
 pub(super) mod drafts;
 mod flush;
 mod focus;

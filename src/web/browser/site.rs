@@ -52,6 +52,14 @@ extern "C" {
     #[wasm_bindgen(js_name = showApp)]
     pub fn show_app();
 
+    /// Whether the static page's main button was pressed. Only the first call can say so.
+    #[wasm_bindgen(js_name = takeFirstPress)]
+    pub fn take_first_press() -> bool;
+
+    /// Sets whether a phone shows only the header's menu.
+    #[wasm_bindgen(js_name = foldHeader)]
+    pub fn fold_header(is_folded: bool);
+
     /// Sets whether the lesson's static text prints in place of the program's hand-out.
     #[wasm_bindgen(js_name = printStatic)]
     pub fn print_static(on: bool);

@@ -11,15 +11,14 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
-use lockscope_diagram::{Element, Mark, Picture, Style, mark_hue};
+use lockscope_diagram::{Mark, Picture, Style, mark_hue};
 use web_sys::Document;
 use yew::prelude::*;
 
 use super::dispatch::Shared;
+use super::dom_tree::DomTree;
 use super::svg_nodes::group;
 use crate::browser;
-
-const SVG: &str = "http://www.w3.org/2000/svg";
 
 #[derive(Clone, Properties, PartialEq)]
 pub struct LayerProps {
@@ -88,7 +87,7 @@ struct DrawnMark {
     index: usize,
     /// Its hue, and whether it is highlighted.
     look: (&'static str, bool),
-    node: DrawnNode,
+    node: DomTree,
 }
 
 impl Drawn {
@@ -123,16 +122,16 @@ impl Drawn {
                     let element = group(picture.style, mark, look.0, look.1);
                     match found.or_else(|| spare.iter().position(like).map(|i| spare.remove(i))) {
                         Some(mut shown) => {
-                            shown.node.turn_into(element, document);
+                            shown.node.patch(element, document);
                             Some(shown.node)
                         }
-                        None => DrawnNode::new(element, document),
+                        None => DomTree::new(element, true, document),
                     }
                 }
             };
             self.marks.extend(node.map(|node| DrawnMark { index, look, node }));
         }
-        spare.iter().for_each(|gone| gone.node.real.remove());
+        spare.iter().for_each(|gone| _ = place.remove_child(&gone.node.node));
         if moved {
             self.order(place);
         }
@@ -142,66 +141,11 @@ impl Drawn {
     fn order(&self, place: &web_sys::Element) {
         let mut next: Option<&web_sys::Node> = None;
         for shown in self.marks.iter().rev() {
-            let real: &web_sys::Node = &shown.node.real;
+            let real = &shown.node.node;
             if real.parent_node().is_none() || real.next_sibling().as_ref() != next {
                 let _ = place.insert_before(real, next);
             }
             next = Some(real);
         }
-    }
-}
-
-/// A picture element and its DOM node.
-struct DrawnNode {
-    element: Element,
-    real: web_sys::Element,
-    children: Vec<DrawnNode>,
-}
-
-impl DrawnNode {
-    fn new(element: Element, document: &Document) -> Option<DrawnNode> {
-        let real = document.create_element_ns(Some(SVG), element.tag).ok()?;
-        let mut node = DrawnNode { element: Element::new(element.tag), real, children: Vec::new() };
-        node.turn_into(element, document);
-        Some(node)
-    }
-
-    /// Patches the node to match another element with the same tag.
-    fn turn_into(&mut self, mut element: Element, document: &Document) {
-        let (old, new) = (&self.element.attributes, &element.attributes);
-        for (name, _) in old.iter().filter(|o| !new.iter().any(|n| n.0 == o.0)) {
-            let _ = self.real.remove_attribute(name);
-        }
-        for (name, value) in new.iter().filter(|n| !old.contains(n)) {
-            let _ = self.real.set_attribute(name, value);
-        }
-        if self.element.text != element.text {
-            self.real.set_text_content(Some(&element.text));
-        }
-        let children = take(&mut element.children);
-        self.element = element;
-        let mut old = take(&mut self.children).into_iter();
-        for child in children {
-            let node = match old.next() {
-                Some(mut node) if node.element.tag == child.tag => {
-                    node.turn_into(child, document);
-                    Some(node)
-                }
-                other => {
-                    let node = DrawnNode::new(child, document);
-                    if let Some(node) = &node {
-                        let _ = self
-                            .real
-                            .insert_before(&node.real, other.as_ref().map(|o| o.real.as_ref()));
-                    }
-                    if let Some(other) = other {
-                        other.real.remove();
-                    }
-                    node
-                }
-            };
-            self.children.extend(node);
-        }
-        old.for_each(|gone| gone.real.remove());
     }
 }

@@ -13,7 +13,7 @@ pub fn node(element: &Element) -> VNode {
 }
 
 /// Converts a non-text element to a virtual DOM tag. `data-key` becomes its key.
-pub fn tag(element: &Element) -> VTag {
+fn tag(element: &Element) -> VTag {
     let mut tag = VTag::new(element.tag);
     for (name, value) in &element.attributes {
         if *name == "data-key" {

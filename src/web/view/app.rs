@@ -7,7 +7,7 @@
 //! assignment is known, and its sweepers for the first program. Exercises run in the page itself.
 //! A task's page has its assignment in the address's query, because a lesson rewrites the fragment.
 
-use std::hint::black_box;
+use std::rc::Rc;
 
 use lockscope_cluster::load_story_terms;
 use lockscope_lesson::Lesson;
@@ -15,40 +15,28 @@ use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_playground::Linked;
 use lockscope_state::current_run::own_file::{OwnFile, packed_lesson};
 use lockscope_state::links::address::Route;
+use lockscope_state::page::layout::Layout;
 use lockscope_state::race::open_race::OpenRace;
+use lockscope_state::saved_work::lesson_work::SavedWork;
 use lockscope_state::{Destination, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::frame::Stage;
-use super::playground_chunk::{self, PLAYGROUND_CHUNK, PlaygroundChunk};
-use super::playground_opening::{self, OPENING_CHUNK, OpeningChunk};
-use super::saved_work_chunk::{self, SAVED_WORK_CHUNK, SavedWorkChunk};
+use super::explore::is_exploring;
+use super::lesson_page::LessonPage;
+use super::playground_chunk::{self, PlaygroundChunk};
+use super::playground_opening::{self, OpeningChunk};
+use super::saved_work_chunk::{self, SavedWorkChunk};
 use super::story::edition::newest_link;
-use super::story_chunk::{self, StoryChunk};
-use super::timing::TIMING_CHUNK;
 use super::timing_chunk::{self, TimingChunk};
 use super::translation::translatable;
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
+use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
 use crate::browser::{self, lessons, listen, own_file, pending, storage, tab_memory};
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
-pub fn start(story: Download<StoryChunk>, workbench: Download<WorkbenchChunk>) {
-    start_in_chunks(
-        story,
-        workbench,
-        || Box::pin(async { Some(&OPENING_CHUNK) }),
-        || Box::pin(async { Some(&PLAYGROUND_CHUNK) }),
-        || Box::pin(async { Some(&SAVED_WORK_CHUNK) }),
-        || Box::pin(async { Some(&TIMING_CHUNK) }),
-    );
-}
-
-/// Like [`start`], for a build in which the playground's first run and its stage, saved work and
-/// the timing diagram are separate chunks too.
-pub fn start_in_chunks(
-    story: Download<StoryChunk>,
+pub fn start(
     workbench: Download<WorkbenchChunk>,
     opening: Download<OpeningChunk>,
     playground: Download<PlaygroundChunk>,
@@ -59,12 +47,7 @@ pub fn start_in_chunks(
     saved_work_chunk::DOWNLOAD.set(Some(saved_work));
     playground_opening::DOWNLOAD.set(Some(opening));
     playground_chunk::DOWNLOAD.set(Some(playground));
-    story_chunk::DOWNLOAD.set(Some(story));
     workbench_chunk::DOWNLOAD.set(Some(workbench));
-    // Lessons and the playground both need these. Naming them here puts them into the main module,
-    // where they take less room than in the files that chunks share.
-    black_box::<fn(Stage) -> Html>(|stage| stage.view());
-    black_box::<fn(&State, _) -> _>(State::after_without_workbench);
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
     browser::load_settings();
     browser::flush_before_input();
@@ -185,11 +168,17 @@ fn Loader(props: &LoaderProps) -> Html {
     let state = use_state(|| None::<Result<Html, Failure>>);
     let tries = use_state_eq(|| 0_u32);
     let setter = state.setter();
-    let (id, place) = (props.id.clone(), props.place.clone());
+    let (id, mut place) = (props.id.clone(), props.place.clone());
+    // On a phone, the workbench would cover what the link is about. Whoever explores has asked for it.
+    place.workbench &=
+        place.perspective.is_some() || !browser::has_layout(Layout::Phone) || is_exploring();
     use_effect_with(*tries, move |_| {
         pending::spawn("lesson", async move {
             let opened = open(&id, &place).await;
             site::show_app();
+            if opened.is_err() {
+                site::fold_header(false);
+            }
             setter.set(Some(opened));
         });
     });
@@ -234,12 +223,16 @@ async fn open(id: &str, place: &Destination) -> Result<Html, Failure> {
     let state =
         open(lesson, place).map_err(|why| Failure::Broken(strings::not_runnable(&title, &why)))?;
     let state = state.with_own_file(file);
-    let story = story_chunk::load().await;
     // A failed download is tried again when there is something to save.
     if storage::has_work() {
         saved_work_chunk::load().await;
     }
-    Ok((story.ok_or_else(|| Failure::Broken(strings::PAGE_NOT_LOADED.into()))?.lesson)(state))
+    let state = super::lesson_progress::recall(tab_memory::recall_hands(state));
+    let state = match saved_work_chunk::loaded() {
+        Some(chunk) => (chunk.saving.recall)(state),
+        None => state.recall(SavedWork::default(), &storage::tabs()),
+    };
+    Ok(html! { <LessonPage state={Shared(Rc::new(state))} /> })
 }
 
 async fn chunk() -> Result<&'static WorkbenchChunk, Failure> {

@@ -2,17 +2,13 @@
 
 use lockscope_cluster::{Act, Cluster, Moment, Options};
 use lockscope_core::sim::ProcId;
-use lockscope_diagram::Element as Markup;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::dispatch::Shared;
-use crate::browser::svg_nodes::{node, tag};
-
-/// Wires and messages lie at this depth of the picture.
-const PART_DEPTH: u32 = 3;
+use crate::browser::dom_tree::use_dom_tree;
 
 #[derive(Properties, PartialEq)]
 pub struct ClusterProps {
@@ -28,7 +24,9 @@ pub fn ClusterView(props: &ClusterProps) -> Html {
     let (root, focus) = (use_node_ref(), use_state_eq(|| None::<String>));
     let (menu, on_act) = use_menu(&root, &props.on_act);
     let options = Options { focus: (*focus).clone(), menu, ..props.options.clone() };
-    let picture = in_parts(props.cluster.picture(props.moment, &options), PART_DEPTH);
+    // This must see the focus before the picture changes.
+    use_kept_focus(&root);
+    let picture = use_dom_tree(props.cluster.picture(props.moment, &options));
     let (onclick, onpointerdown) = use_presses(&on_act);
     let onfocusin = use_callback(focus.setter(), |event: FocusEvent, focus| {
         focus.set(event.target_unchecked_into::<Element>().get_attribute("data-stop"));
@@ -44,7 +42,6 @@ pub fn ClusterView(props: &ClusterProps) -> Html {
                 event.prevent_default();
             }
         });
-    use_kept_focus(&root);
     html! {
         <div class="cluster-box" ref={root} {onclick} {onpointerdown} {onfocusin} {onkeydown}>
             { picture }
@@ -93,31 +90,6 @@ fn use_menu(root: &NodeRef, on_act: &Callback<Act>) -> (Option<ProcId>, Callback
             on_act.emit(act);
         });
     (*menu, on_act)
-}
-
-/// Makes a component of each node, and of each element at this depth. A frame changes few of them, and Yew skips the others.
-fn in_parts(mut markup: Markup, depth: u32) -> Html {
-    if depth == 0 || markup.tag == "li" {
-        let key = markup.attributes.iter().find(|(name, _)| *name == "data-key");
-        return match key.map(|(_, key)| key.clone()) {
-            Some(key) => html! { <Part {key} {markup} /> },
-            None => html! { <Part {markup} /> },
-        };
-    }
-    let children = std::mem::take(&mut markup.children);
-    let mut parent = tag(&markup);
-    parent.add_children(children.into_iter().map(|child| in_parts(child, depth.saturating_sub(1))));
-    parent.into()
-}
-
-#[derive(Properties, PartialEq)]
-struct PartProps {
-    markup: Markup,
-}
-
-#[component]
-fn Part(props: &PartProps) -> Html {
-    node(&props.markup)
 }
 
 /// A message has moved on before a click ends, so a pointer holds it back as it goes down.

@@ -1,15 +1,18 @@
 //! Keeps the browser in step with the state: address, focus, preferences, timer, live region and
 //! printing.
 
+use lockscope_cluster::Moment;
 use lockscope_state::action::{PageAction, StoryAction};
 use lockscope_state::links::address::Route;
 use lockscope_state::page::DialogKind;
+use lockscope_state::story::main_button::MainEffect;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
+use super::story::controls::press_main;
 use super::story::vote;
 use super::workbench_chunk;
-use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps, foresee};
 use crate::browser::live_region::LiveRegion;
 use crate::browser::{self, listen, pending, site, use_media};
 
@@ -47,14 +50,11 @@ pub fn use_address(state: &Shared<State>) {
     });
 }
 
+/// The page is drawn first. The link may need a simulation of its own, which would double the time
+/// of a press.
 fn write_address(state: &Shared<State>) {
-    if state.links_to_another_run() {
-        // The link needs that run's hash, and a second simulation would double the time of a press.
-        let state = state.clone();
-        browser::replace_route_later(move || Route::of(&state));
-    } else {
-        browser::replace_route_soon(Route::of(state));
-    }
+    let state = state.clone();
+    browser::replace_route_later(move || Route::of(&state));
 }
 
 /// Puts the focus where the next key belongs: on a question, or else on the main button.
@@ -77,6 +77,31 @@ pub fn use_focus(state: &State) {
     use_effect_with((shown, around), |_| browser::keep_focus("main"));
 }
 
+/// Prepares the main button's next press while the learner reads. That simulates the next run, and
+/// makes the browser compile the code that draws it.
+#[hook]
+pub fn use_next_press(state: &Shared<State>) {
+    const DELAY_MILLIS: u32 = 100;
+    let is_at_rest = state.shows_slide() && !state.playback().playing && !state.workbench.is_open();
+    use_effect_with(is_at_rest.then(|| state.clone()), |state| {
+        let prepare = |state: Shared<State>| {
+            if let MainEffect::Do(action @ Action::Story(_)) = state.main_button().effect
+                && let Some(next) = foresee(&state, action)
+                && let Some(cluster) = next.cluster()
+            {
+                cluster.picture(
+                    Moment { event: next.head().event, at: next.head().at },
+                    &next.guided_cluster_options(),
+                );
+            }
+        };
+        let timer = state
+            .clone()
+            .map(|state| pending::after("next press", DELAY_MILLIS, move || prepare(state)));
+        move || drop(timer)
+    });
+}
+
 /// Remembers a class's votes.
 #[hook]
 pub fn use_hands(state: &Shared<State>) {
@@ -86,16 +111,36 @@ pub fn use_hands(state: &Shared<State>) {
     });
 }
 
-/// Sets `data-class-view` on `<html>` while a teacher presents. The style then enlarges the page, and hides its header.
+/// Sets an attribute on `<html>` while `is_on`, for the styles of what lies outside the program.
 #[hook]
-pub fn use_class_view(is_on: bool) {
-    let mark = |is_on| {
+pub fn use_root_attribute(name: &'static str, is_on: bool) {
+    let mark = move |is_on| {
         let root = browser::document().and_then(|document| document.document_element());
-        let _ = root.map(|root| root.toggle_attribute_with_force("data-class-view", is_on));
+        let _ = root.map(|root| root.toggle_attribute_with_force(name, is_on));
     };
     use_effect_with(is_on, move |is_on| {
         mark(*is_on);
         move || mark(false)
+    });
+}
+
+/// Folds a phone's header into the row above the picture, where only its menu stays.
+#[hook]
+pub fn use_folded_header(is_folded: bool) {
+    use_effect_with(is_folded, |is_folded| {
+        site::fold_header(*is_folded);
+        || site::fold_header(false)
+    });
+}
+
+/// Carries out a press that the static page's main button has taken while the program loaded.
+#[hook]
+pub fn use_first_press(props: &StateProps) {
+    let props = props.clone();
+    use_effect_with((), move |()| {
+        if site::take_first_press() {
+            press_main(&props);
+        }
     });
 }
 

@@ -11,6 +11,7 @@ use lockscope_state::{Action, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::explore::is_exploring;
 use super::frame::{MainButton, Stage};
 use super::playground_opening::tab_of;
 use super::playground_panel::{PlayPanel, use_tick};
@@ -81,6 +82,7 @@ fn PlayStage(props: &StageProps) -> Html {
     use_address(play, tabs, is_in_sight);
     use_tick(play);
     let is_phone = browser::use_layout(Layout::Phone);
+    let is_bare = is_phone && !play.is_free() && !is_exploring();
     let (linked, printed, options) = (play.clone(), play.clone(), play.options());
     let pressing = |name: &'static str| {
         let host = host.clone();
@@ -123,15 +125,18 @@ fn PlayStage(props: &StageProps) -> Html {
             caption: html! {},
             tools,
             has_undo: true,
+            is_bare,
             on_renew: None,
         }
         .view(),
     };
     let mode_class =
         if play.is_free() { Some("is-free") } else { play.comparison().map(|_| "is-comparing") };
+    // A scenario's words need the room more than its cards do.
+    let height = play.state.show().cluster().height_class().filter(|_| !play.state.is_guided());
     html! {
         <div
-            class={classes!("stage-frame", "play", mode_class, is_loading.then_some("play-loading"))}
+            class={classes!("stage-frame", "play", mode_class, height, is_bare.then_some("is-bare"), is_loading.then_some("play-loading"))}
             translate="no"
             data-stage=""
             data-playing={play.state.playback().playing.then_some("")}

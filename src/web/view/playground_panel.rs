@@ -7,6 +7,7 @@ use lockscope_state::current_run::Field;
 use lockscope_state::strings;
 use yew::prelude::*;
 
+use super::explore::explore_button;
 use super::frame::{MainButton, Narration, Panel, caption};
 use super::live_number::number_field;
 use super::playground_tabs::{Change, StageProps, TabDownload, Tabs};
@@ -53,6 +54,7 @@ impl PlayPanel<'_> {
             },
             narration: Some(Narration {
                 caption: caption(self.nodes, spoken_caption(play, &words)),
+                switch: html! {},
                 steps: html! { if has_steps { { steps(&play.state, self.options) } } },
             }),
         };
@@ -75,6 +77,9 @@ impl PlayPanel<'_> {
                 { node(&markup::tabs(self.play, tab)) }
                 if let Some(list) = list {
                     { list }
+                }
+                if self.is_phone && !self.play.is_free() {
+                    { explore_button(&self.page.to) }
                 }
             </>
         }

@@ -41,6 +41,7 @@ async function showsRun(browser, ...args) {
 }
 
 async function openWorkbench(browser) {
+  await browser.click("button", "Explore");
   await browser.click(".stage-tools [role=switch]", "Workbench");
   await browser.see(".workbench [role=tab]");
 }
@@ -190,7 +191,7 @@ export const MAIN_TESTS = {
 
     await openLesson(visit, "break-it?workbench=1");
     await showsRun(browser, FIRST);
-    await browser.click(".branches .branch-name", edit);
+    await browser.click(".branches .branch-name", "Client B");
     await showsEdit();
   },
 

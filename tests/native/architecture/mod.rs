@@ -18,7 +18,7 @@ const LAYERS: [(&str, &str); 4] = [
     ),
     (
         "src/cluster",
-        "program tiers partition traffic waiting_cost row_fault hand offer tempo fix scene markup shapes remarks status caption conclusion cluster lib",
+        "program tiers partition traffic waiting_cost row_fault hand deed_target tempo fix scene markup shapes remarks status caption conclusion cluster lib",
     ),
     ("src/web", "browser view lib"),
 ];

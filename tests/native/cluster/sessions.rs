@@ -18,7 +18,7 @@ const NO_SECOND_LIST: &str = "create lock ephemeral sequential as mine; getChild
 fn a_disconnect_suspends_the_lock_and_does_not_lose_it() {
     let cluster = tab("zookeeper", "at 2s kill zk-c");
     let suspended = when(cluster.run(), "doubt", "client-a", 1).to_string();
-    has(&cards_at(&cluster, &suspended), "Lock sus\u{ad}pended");
+    has(&cards_at(&cluster, &suspended), "Lock in doubt");
     has(&cards_at(&cluster, "8s"), "Session survived");
     has(&log(cluster.run()), "Client A is notified that the lock is suspended");
     lacks(&log(cluster.run()), "has lost the lock");
@@ -32,7 +32,7 @@ fn a_late_expiry_and_a_write_after_a_known_loss_have_their_reasons() {
     has(&caption_at(&cluster, &expired), "at the next tick after its 4 s timeout");
     has(&cards_at(&cluster, "9s"), "B’s znode is lowest");
     let written = when(cluster.run(), "write", "client-a", 1).to_string();
-    has(&cards_at(&cluster, &written), "its program goes on");
+    has(&cards_at(&cluster, &written), "“I lost the lock”");
     has(&caption_at(&cluster, &written), "Its program did not check that, and went on.");
 }
 
@@ -85,8 +85,8 @@ fn out_of_turn() -> Cluster {
 #[test]
 fn a_client_that_began_before_its_turn_has_the_lock_once_its_znode_is_the_lowest() {
     let cluster = out_of_turn();
-    has(&cards_at(&cluster, "8.5s"), "Wrong.");
-    lacks(&cards_at(&cluster, "11s"), "Wrong.");
+    has(&cards_at(&cluster, "8.5s"), "but that is no longer true");
+    lacks(&cards_at(&cluster, "11s"), "but that is no longer true");
     has(&caption_at(&cluster, "11s"), "C has the lock now, but began before its turn.");
 }
 

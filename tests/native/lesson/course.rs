@@ -54,7 +54,7 @@ fn every_lesson_has_a_teachers_notes_and_a_misconception_for_each_wrong_answer()
 }
 
 #[test]
-fn the_learner_acts_within_three_parts_and_on_the_thing_itself() {
+fn the_learner_acts_within_three_parts() {
     let mut faults = Vec::new();
     for lesson in lessons().into_iter().filter(|lesson| lesson.race.is_none()) {
         let opened = State::open(lesson, &Destination::default()).expect("it runs");
@@ -65,14 +65,6 @@ fn the_learner_acts_within_three_parts_and_on_the_thing_itself() {
         });
         let only_watched = watched.filter(is_part).count();
         faults.extend((only_watched > 2).then(|| format!("{id}: {only_watched} parts to watch")));
-        for slide in slides {
-            let state = opened.after(Action::Story(StoryAction::Open(slide.content)));
-            let has_button = state.deed().is_some_and(|deed| deed.goal.is_none());
-            let is_cluster = state.cluster().is_some() && state.shown_sweep().is_none();
-            if has_button && is_cluster && state.cluster_options().offer.is_none() {
-                faults.push(format!("{id} #{} needs `on`", slide.content.id(state.lesson())));
-            }
-        }
     }
     assert_eq!(faults, [""; 0]);
 }

@@ -92,11 +92,20 @@ fn five_ways_to_be_late_give_the_resource_one_history() {
     }
 }
 
+/// Reads a packed lesson, and checks that the page's smaller parser reads the same.
+fn unpack(text: &str) -> Result<Lesson, String> {
+    let lesson = lesson::unpack(text)?;
+    let mut in_page: Lesson = lesson::unpack_in_page(text)?;
+    in_page.story_terms = lesson.story_terms.clone();
+    assert_eq!(lesson::pack(&in_page), lesson::pack(&lesson));
+    Ok(lesson)
+}
+
 #[test]
 fn a_packed_lesson_is_the_same_lesson_and_holds_no_markup() {
     for lesson in lessons().into_iter().chain(cases()) {
         let packed = lesson::pack(&lesson);
-        let unpacked = lesson::unpack(&packed).expect("it is a lesson");
+        let unpacked = unpack(&packed).expect("it is a lesson");
         assert_eq!(lesson::pack(&unpacked), packed);
         assert!(!packed.contains("</"), "{}", lesson.id);
         for variant in &lesson.variants {
@@ -128,7 +137,7 @@ fn a_packed_lesson_may_lack_its_lists_and_flags() {
         for depth in 0..4 {
             let mut json = serde_json::to_value(&lesson).expect("it is JSON");
             thin_out(&mut json, depth);
-            assert_eq!(lesson::unpack(&json.to_string()).err(), None, "{}", lesson.id);
+            assert_eq!(unpack(&json.to_string()).err(), None, "{}", lesson.id);
         }
     }
 }
@@ -141,7 +150,7 @@ fn a_packed_lesson_may_have_unknown_keys() {
         let newer = ["id", "system", "label"].iter().fold(packed.clone(), |text, key| {
             text.replace(&format!("{{\"{key}\":"), &format!("{{\"new\":[1.5],\"{key}\":"))
         });
-        assert_eq!(lesson::unpack(&newer).map(|lesson| lesson::pack(&lesson)), Ok(packed));
+        assert_eq!(unpack(&newer).map(|lesson| lesson::pack(&lesson)), Ok(packed));
     }
 }
 

@@ -30,7 +30,10 @@ fn an_edit_keeps_the_old_future_as_a_branch() {
         race_in_workbench().after(Action::Playback(PlaybackAction::Seek(Micros::from_secs(5))));
     let pause = inject("Pause now", ProcId(1), MenuChoice::None, Micros::from_secs(4));
     let broken = state.after(pause);
-    assert_eq!(names(&broken), ["A long pause", "A long pause, with: at 5s pause client-b for 4s"]);
+    assert_eq!(
+        names(&broken),
+        ["A long pause", "A long pause, with “Client B is paused for 4 s at 5 s”"]
+    );
     let old = broken.work.kept().branches.list()[0].clone();
     assert_eq!((old.run_key, old.at), (state.run_key(), state.head().at));
     assert_eq!(broken.work.branch(), broken.run_key().id());
@@ -265,14 +268,17 @@ fn a_name_that_nobody_gave_says_what_is_not_as_in_the_lessons_run() {
     let [one, two] = [own[0].as_str(), own[1].as_str()];
     for (edits, expected) in [
         (vec![one, two], ""),
-        (vec![one], ", without: set resource.check token"),
-        (vec![], ", with no edits"),
+        (vec![one], ", without “The resource checks the token”"),
+        (vec![], ", without any change"),
         (
             vec!["pause client-a before write#1 for 8s", two],
-            ", with: pause client-a before write#1 for 8s, changed",
+            ", with “Client A is paused for 8 s before its write”, changed",
         ),
-        (vec!["at 1s crash client-b"], ", with: at 1s crash client-b, without 2 of its edits"),
-        (vec![one, two, one], &format!(", with: {one}")),
+        (
+            vec!["at 1s crash client-b"],
+            ", with “Client B crashes at 1 s”, without 2 of its changes",
+        ),
+        (vec![one, two, one], ", with “Client A is paused for 12 s before its write”"),
     ] {
         assert_eq!(name(&edits), format!("The resource checks{expected}"), "{edits:?}");
     }

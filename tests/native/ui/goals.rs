@@ -189,7 +189,7 @@ fn a_question_that_asks_why_is_answered_with_a_reason() {
         let asked = state.after(Action::Story(StoryAction::Open(Content::Question(question))));
         let right = asked.right_answer(question).expect("one reason holds");
         let answered = asked.after(Action::Answer(AnswerAction::Guess(right)));
-        assert!(answered.feedback(question).starts_with("That is the reason."));
+        assert_eq!(answered.result_of_guess(question), Some(true));
     }
 }
 

@@ -1,6 +1,6 @@
 //! The learner's hand in a lesson: pausing, waking, the fix, the words and the link.
 
-use lockscope_cluster::{Act, RowFault};
+use lockscope_cluster::{Act, Cluster, RowFault};
 use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{Micros, ProcId};
 use lockscope_diagram::{Mark, Shape};
@@ -15,8 +15,8 @@ use lockscope_state::stage::{PictureChoice, View};
 use lockscope_state::story::main_button::{MainButton, MainEffect};
 use lockscope_state::{Action, Destination, State};
 
-use super::support::{arrived, opened, race};
-use crate::cluster::support::buttons;
+use super::support::{arrived, next_slide, opened, race};
+use crate::cluster::support::{buttons, text, with_class};
 use crate::support::{Draws, lessons, seeds};
 
 fn open(id: &str, part: &str) -> State {
@@ -214,29 +214,20 @@ fn a_lesson_chooses_its_picture_and_the_learner_and_old_links_choose_another() {
 }
 
 #[test]
-fn every_offer_and_its_ordinary_press_do_what_the_main_button_does() {
+fn a_press_on_the_client_that_a_deed_pauses_does_what_the_main_button_does() {
+    let mut compared = 0;
     for lesson in lessons() {
         for part in lesson.story().iter().filter(|part| part.deed.is_some()) {
             let state = open(&lesson.id, &part.id);
-            let Some(offer) = state.cluster_options().offer else { continue };
+            let Some(client) = state.cluster_options().invited else { continue };
             let MainEffect::Do(main) = state.main_button().effect else { panic!("{}", part.id) };
+            let pressed = arrived(state.after(Action::Hand(Act::Pause(client), state.head().at)));
             let wanted = arrived(state.after(main));
-            let picture =
-                state.show().cluster().picture(state.head().moment(), &state.cluster_options());
-            let acts = [Some(Act::Deed), offer.same_as];
-            let shown = buttons(&picture).into_iter().filter(|(_, act)| acts.contains(&Some(*act)));
-            let done =
-                shown.map(|(_, act)| arrived(state.after(Action::Hand(act, state.head().at))));
-            let reached = Vec::from_iter(done.map(|done| Route::of(&done)));
-            assert!(!reached.is_empty(), "{} #{}", lesson.id, part.id);
-            assert!(
-                reached.iter().all(|route| *route == Route::of(&wanted)),
-                "{} #{}",
-                lesson.id,
-                part.id
-            );
+            assert_eq!(Route::of(&pressed), Route::of(&wanted), "{} #{}", lesson.id, part.id);
+            compared += 1;
         }
     }
+    assert!(compared >= 5, "{compared}");
 }
 
 #[test]
@@ -342,4 +333,45 @@ fn a_remark_says_whether_it_names_its_own_time() {
     let remarks = press(&jumped, "Pause B").remarks();
     assert!(remarks.iter().any(|remark| remark.has_time));
     assert!(remarks.iter().all(|remark| remark.has_time == remark.title.starts_with("At ")));
+}
+
+#[test]
+fn a_guided_stop_has_no_buttons_on_its_cards_and_a_goal_marks_them() {
+    let mut goals = 0;
+    for lesson in lessons() {
+        let mut state = opened(lesson);
+        while state.story.slide() < state.story.script().end {
+            let (options, moment) = (state.guided_cluster_options(), state.head().moment());
+            let place = format!("{}, slide {}", state.lesson().id, state.story.slide());
+            let picture = state.show().cluster().picture(moment, &options);
+            let pauses = buttons(&picture).into_iter().any(|(_, act)| matches!(act, Act::Pause(_)));
+            assert!(!pauses || with_class(&picture, "client-card").is_empty(), "{place}");
+            let is_marked = !with_class(&picture, "is-target").is_empty();
+            if state.cluster().is_some() {
+                assert_eq!(is_marked, state.has_goal(), "{place}");
+                goals += usize::from(is_marked);
+            }
+            // A second run has other events, and gets the same options.
+            if let Some(second) = state.second_run() {
+                Cluster::of(second.run.clone()).picture(second.moment(moment), &options);
+            }
+            state = next_slide(&state);
+        }
+    }
+    assert!(goals >= 2);
+}
+
+#[test]
+fn a_stop_keeps_only_the_messages_that_it_is_about() {
+    for (id, part, kept) in [
+        ("redlock", "released", "EVAL"),
+        ("without-a-lock", "locked", "OK"),
+        ("redlock", "five", ""),
+    ] {
+        let state = open(id, part);
+        let cluster = state.show().cluster();
+        let picture = cluster.picture(state.head().moment(), &state.guided_cluster_options());
+        let labels = String::from_iter(with_class(&picture, "pill-words").into_iter().map(text));
+        assert_eq!(labels.trim(), kept, "{id}, {part}");
+    }
 }

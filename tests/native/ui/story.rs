@@ -171,8 +171,8 @@ fn a_wrong_answer_gets_its_own_explanation() {
     let asked = pressed_to(newest("break-it"), "question.1");
     let question = &asked.lesson().predictions[0];
     for (index, answer) in question.answers.iter().enumerate() {
-        let feedback = asked.after(Action::Answer(AnswerAction::Guess(index))).feedback(0);
-        assert_eq!(feedback.ends_with(&question.why), answer.misconception.is_none());
+        let answered = asked.after(Action::Answer(AnswerAction::Guess(index)));
+        assert_eq!(answered.feedback(0) == question.why, answer.misconception.is_none());
     }
 }
 

@@ -21,14 +21,12 @@ const REPLACED_CALLS: [(&str, &str); 2] = [
 ];
 
 /// The modules whose custom sections hold the small files. `static/loader.js` takes them out.
-/// Every lesson downloads the first two, so they hold only files that the [`PACKED_CHUNKS`] need.
-const PACKS: [&str; 3] = ["small_story.wasm", "small_saving.wasm", "small_chunks.wasm"];
-/// The chunks that have a pack of their own, in the order of [`PACKS`].
-const PACKED_CHUNKS: [&str; 2] = ["story", "saved_work"];
-/// For each pack, the size below which a file goes into it, because a separate request would cost
-/// more time than the extra bytes. A lesson needs all of the first pack, so its limit can be
-/// higher.
-const SMALL_BYTES: [usize; 3] = [30_000, 10_000, 10_000];
+/// Every lesson downloads the first, so it holds only files that [`SAVING`] needs.
+const PACKS: [&str; 2] = ["small_saving.wasm", "small_chunks.wasm"];
+/// The chunk that has a pack of its own.
+const SAVING: &str = "saved_work";
+/// A smaller file goes into a pack, because a separate request would cost more time than the extra bytes.
+const SMALL_BYTES: usize = 10_000;
 
 /// Splits a module that was linked with `--emit-relocs`. The folder gets the chunks, [`LOADER`] and [`LIST`].
 pub fn split(module: &Path, main: &Path, folder: &Path) -> Result<(), Box<dyn Error>> {
@@ -82,13 +80,11 @@ pub fn pack_small(folder: &Path) -> Result<(), Box<dyn Error>> {
         let files = list.lines().find_map(|line| line.strip_prefix(chunk)?.strip_prefix(' '));
         files.is_some_and(|files| files.split(' ').any(|file| file == name))
     };
-    let pack_of = |name: &str| {
-        PACKED_CHUNKS.iter().position(|chunk| needs(chunk, name)).unwrap_or(PACKED_CHUNKS.len())
-    };
+    let pack_of = |name: &str| usize::from(!needs(SAVING, name));
     let mut packs = PACKS.map(|_| Module::new());
     for name in modules(folder)? {
         let (bytes, pack) = (fs::read(folder.join(&name))?, pack_of(&name));
-        if bytes.len() < SMALL_BYTES[pack] {
+        if bytes.len() < SMALL_BYTES {
             fs::remove_file(folder.join(&name))?;
             loader = patched(&loader, &format!("./{name}"), &format!("./{}#{name}", PACKS[pack]))?;
             packs[pack].section(&CustomSection { name: name.into(), data: bytes.into() });

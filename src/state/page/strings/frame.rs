@@ -2,6 +2,8 @@
 
 pub const STEPS: &str = "Steps";
 pub const BACK_TO_ARTICLE: &str = "← Back to the article";
+pub const EXPLORE: &str = "Explore";
+pub const ABOUT_EXPLORE: &str = "Show all controls";
 pub const PREVIOUS: &str = "Previous part";
 pub const STEP_ONE_EVENT: &str = "Step one event forward";
 pub const VARIABLES: &str = "Variables";

@@ -86,8 +86,6 @@ pub const HOW_TO_READ: &str = "How to read the picture";
 // Texts for loading a lesson.
 
 pub const LOADING: &str = "Loading…";
-pub const PAGE_NOT_LOADED: &str =
-    "The lesson’s page could not be loaded. Check the connection, or reload the page.";
 pub const SYSTEM_NOT_LOADED: &str =
     "The servers of this lesson could not be loaded. Check the connection, or reload the page.";
 pub const WORKBENCH_NOT_LOADED: &str =

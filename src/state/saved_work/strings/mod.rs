@@ -42,17 +42,16 @@ pub const LATEST: &str = "Show the latest";
 
 pub fn branch_name(
     title: &str,
-    more: &[&str],
-    missing: &[&str],
-    empty: bool,
-    seed: Option<u64>,
+    [more, missing]: [&[&str]; 2],
+    in_words: &dyn Fn(&str) -> String,
+    run_key: &lockscope_core::run::RunKey,
 ) -> String {
     let mut name = title.to_string();
     let count = more.len();
     match more {
         [] => {}
-        [one] => name.push_str(&format!(", with: {one}")),
-        [.., last] => name.push_str(&format!(", with {count} edits, last: {last}")),
+        [one] => name.push_str(&format!(", with “{}”", in_words(one))),
+        [.., last] => name.push_str(&format!(", with {count} changes, last “{}”", in_words(last))),
     }
     // If only an edit's number changed, the name already shows the new value.
     let words = |edit: &str| edit.rsplit_once(' ').map(|e| e.0.to_string());
@@ -61,11 +60,11 @@ pub fn branch_name(
     match without.as_slice() {
         [] if missing.is_empty() => {}
         [] => name.push_str(", changed"),
-        _ if empty => name.push_str(", with no edits"),
-        [one] => name.push_str(&format!(", without: {one}")),
-        [..] => name.push_str(&format!(", without {} of its edits", without.len())),
+        _ if run_key.edits.is_empty() => name.push_str(", without any change"),
+        [one] => name.push_str(&format!(", without “{}”", in_words(one))),
+        [..] => name.push_str(&format!(", without {} of its changes", without.len())),
     }
-    if let Some(seed) = seed {
+    if let Some(seed) = run_key.seed {
         name.push_str(&format!(", seed {seed}"));
     }
     name

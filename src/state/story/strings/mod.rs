@@ -151,39 +151,15 @@ pub const QUESTION_SKIPPED: &str = "The next question does not apply to the numb
 pub const ASK_UNCHANGED: &str = "Reset the numbers and ask";
 pub const ASK_AGAIN: &str = "Ask again";
 
-pub fn answer_tag(guessed: bool, happened: bool) -> Option<&'static str> {
-    match (guessed, happened) {
-        (true, true) => Some("your guess, and what happened"),
-        (true, false) => Some("your guess"),
-        (false, true) => Some("what happened"),
-        (false, false) => None,
-    }
+pub fn result_of_guess(is_right: bool) -> &'static str {
+    if is_right { "Right" } else { "Not quite" }
 }
 
-/// `expected` tells whether the learner's guess came true, if there was one.
-pub fn feedback(expected: Option<bool>, why: &str) -> String {
-    match expected {
-        Some(true) => format!("You predicted this result. {why}"),
-        Some(false) => format!("You predicted a different result. {why}"),
-        None => why.into(),
-    }
-}
-
-/// Like [`feedback`], for a question that asks why something happened.
-pub fn reason_feedback(is_right: Option<bool>, why: &str) -> String {
-    match is_right {
-        Some(true) => format!("That is the reason. {why}"),
-        Some(false) => format!("That is not the reason. {why}"),
-        None => why.into(),
-    }
-}
-
-/// The tag beside an answer to a "why" question, if the answer was chosen or is correct.
-pub fn reason_tag(is_chosen: bool, is_right: bool) -> Option<&'static str> {
+/// The tag beside an answer that the learner has chosen, or that is right.
+pub fn answer_tag(is_chosen: bool, is_right: bool) -> Option<&'static str> {
     match (is_chosen, is_right) {
-        (true, true) => Some("your answer, and the reason"),
-        (true, false) => Some("your answer"),
-        (false, true) => Some("the reason"),
+        (true, _) => Some("your answer"),
+        (false, true) => Some("right answer"),
         (false, false) => None,
     }
 }
@@ -284,7 +260,7 @@ pub const SOLVED: &str = "Solved";
 pub const USE_YOUR_HAND: &str =
     "Play the run. Then press a row of the sequence diagram to add a fault there.";
 pub const PRESS_A_ROW: &str = "Press a row of the sequence diagram to add a fault there.";
-pub const PRESS_A_NAME: &str = "Press a button or a name in the cluster to add a fault.";
+pub const PRESS_A_NAME: &str = "Press a card in the cluster to add a fault.";
 pub const A_SOLUTION: &str = "A solution. It does not count as your own.";
 pub const SKIP_EXERCISE: &str = "Skip the exercise";
 pub const START_TASK_AGAIN: &str = "Start again";

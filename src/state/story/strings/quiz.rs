@@ -1,7 +1,6 @@
 //! Texts of the quiz.
 
 pub const QUIZ: &str = "Quiz";
-pub const PREVENTS_IT: &str = "prevents it";
 pub const ANOTHER_ROUND: &str = "Another round";
 pub const SAME_ROUND: &str = "This page’s address gives others the same questions.";
 

@@ -35,8 +35,8 @@ pub fn ComparisonDialog(props: &ComparisonProps) -> Html {
                     <p>{ outcome(comparison, index) }</p>
                 }
             </div>
-            <div class="edge versus">{ for sides }</div>
             <p id="parting">{ isolated(&comparison.words()) }</p>
+            <div class="edge versus">{ for sides }</div>
             if comparison.divergence.is_some() {
                 <p class="quiet">{ strings::ABOVE_EQUAL }</p>
             }

@@ -25,6 +25,8 @@ pub struct Panel {
 pub struct Narration {
     /// The caption or the verdict, unless the stage has it.
     pub caption: Html,
+    /// A switch that the words speak of.
+    pub switch: Html,
     pub steps: Html,
 }
 
@@ -36,8 +38,8 @@ impl Panel {
         html! {
             <div class="side-panel">
                 <div class="panel-top">{ self.top }</div>
-                if let Some(Narration { caption, steps }) = self.narration {
-                    <div class="narration">{ body }{ caption }</div>
+                if let Some(Narration { caption, switch, steps }) = self.narration {
+                    <div class="narration">{ body }{ caption }{ switch }</div>
                     { foot }
                     { options }
                     <section class="panel-steps" tabindex="0" aria-label={strings::frame::STEPS}>{ steps }</section>

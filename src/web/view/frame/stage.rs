@@ -31,6 +31,8 @@ pub struct Stage<'p> {
     /// *Present*, *Share* and the like.
     pub tools: Html,
     pub has_undo: bool,
+    /// A phone that follows a story has no tabs, timeline or speed. An exercise keeps its timeline.
+    pub is_bare: bool,
     /// Set while the editor has another program than the run. *Play* then asks for that one.
     pub on_renew: Option<Callback<()>>,
 }
@@ -52,10 +54,12 @@ impl Stage<'_> {
                             { step_button(page, true) }
                         </div>
                     </div>
-                    <div class="of-run" inert={is_old}><Timeline {page} nodes={nodes.clone()} /></div>
+                    if !self.is_bare || page.state.story.level().is_some() {
+                        <div class="of-run" inert={is_old}><Timeline {page} nodes={nodes.clone()} /></div>
+                    }
                     <div class="stage-tools">
                         // A first story needs neither.
-                        if self.options.controls != Controls::Few {
+                        if self.options.controls != Controls::Few && !self.is_bare {
                             { speed(page, nodes) }
                             // The workbench has its own.
                             if self.has_undo && !is_old && !page.state.workbench.is_open() {
@@ -79,7 +83,7 @@ impl Stage<'_> {
             Some(chunk) if state.shows_claims() => (chunk.claims)(page),
             Some(chunk) if in_perspective => (chunk.perspective)(page),
             _ => html! {
-                <Pictures {page} nodes={self.nodes.clone()} animation={self.animation} options={self.options.clone()} />
+                <Pictures {page} nodes={self.nodes.clone()} animation={self.animation} options={self.options.clone()} is_bare={self.is_bare} />
             },
         }
     }

@@ -83,6 +83,7 @@ pub fn ProblemStage(
                 on_open={props.to.doing(Action::Playback(PlaybackAction::Pause))}
             />
         },
+        is_bare: false,
         has_undo: true,
         on_renew: on_renew.clone(),
     };

@@ -138,8 +138,11 @@ pub fn Classroom(ClassroomProps { id, title, route, on_open, slides }: &Classroo
     let (clipboard, [linked, framed]) = (use_clipboard(), [route.clone(), route.clone()]);
     let (link, title) = (clipboard.copy(move || link_to(&linked.emit(()))), title.clone());
     let frame = clipboard.copy(move || stage_frame(&title, &framed.emit(())));
-    let (opened, told) = (on_open.clone(), clipboard.clone());
+    // The card is drawn at its first use, so that it costs no press before that.
+    let is_used = use_state_eq(|| false);
+    let (opened, told, used) = (on_open.clone(), clipboard.clone(), is_used.setter());
     let onclick = move |_| {
+        used.set(true);
         opened.emit(());
         told.tell(String::new());
     };
@@ -152,8 +155,10 @@ pub fn Classroom(ClassroomProps { id, title, route, on_open, slides }: &Classroo
             <button type="button" class="quietly" data-present="leave">{ strings::LEAVE }</button>
             <button type="button" class="quietly" popovertarget={SHARE} {onclick}>{ strings::OPEN_SHARE }</button>
             <div id={SHARE} class="share-card" popover="auto" role="group" aria-label={strings::OPEN_SHARE}>
-                <div class="panel-head"><b>{ strings::OPEN_SHARE }</b>{ close_popover(SHARE.into()) }</div>
-                { entries.view() }
+                if *is_used {
+                    <div class="panel-head"><b>{ strings::OPEN_SHARE }</b>{ close_popover(SHARE.into()) }</div>
+                    { entries.view() }
+                }
             </div>
         </>
     })

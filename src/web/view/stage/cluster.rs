@@ -59,7 +59,7 @@ pub fn MovingCluster(props: &MovingProps) -> Html {
                 <ClusterView
                     {cluster}
                     moment={second.moment(moment)}
-                    options={Options { is_only_shown: true, offer: None, ..options.clone() }}
+                    options={Options { is_only_shown: true, targets: Vec::new(), ..options.clone() }}
                     on_act={Callback::noop()}
                 />
             }

@@ -160,7 +160,7 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
             {onclick}
             viewBox={format!("0 {top} {width} {height}")}
         >
-            { node(&defs()) }
+            <Patterns />
             <clipPath id="past">
                 <rect
                     ref={&props.nodes.clip}
@@ -182,6 +182,12 @@ fn layers(props: &DiagramProps, stretch: (i32, i32), news: Option<Area>) -> Html
             }
         </svg>
     }
+}
+
+/// The hatchings, which never change.
+#[component]
+fn Patterns() -> Html {
+    node(&defs())
 }
 
 /// An invisible box around the news, which tests measure.

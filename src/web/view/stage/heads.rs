@@ -5,13 +5,14 @@ use std::ops::Range;
 use lockscope_cluster::Act;
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{Micros, ProcId};
-use lockscope_diagram::{Area, Lane, LaneStatus, Picture, heads, leave_only_names};
+use lockscope_diagram::{Area, Element, Lane, LaneStatus, Picture, heads, leave_only_names};
 use lockscope_narrate::isolated;
 use lockscope_state::{State, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::Shared;
-use crate::browser::svg_nodes::{node, placed};
+use crate::browser::dom_tree::use_dom_tree;
+use crate::browser::svg_nodes::placed;
 use crate::view::widgets::{PAUSE_ICON, PLAY_ICON, icon};
 
 const RESTART: &str = "M15.5 8.5a5.8 5.8 0 1 0-.5 4.5M16 4v4.5h-4.5";
@@ -65,14 +66,12 @@ pub fn Heads(props: &HeadsProps) -> Html {
             />
         }
     });
+    let view = format!("0 0 {} {}", picture.width, picture.header_height);
+    let svg = Element::new("svg").with("aria-hidden", true).with("viewBox", view);
+    let names = use_dom_tree(svg.holding(heads(&picture, props.at)));
     html! {
         <>
-            <svg
-                aria-hidden="true"
-                viewBox={format!("0 0 {} {}", picture.width, picture.header_height)}
-            >
-                { for heads(&picture, props.at).iter().map(node) }
-            </svg>
+            { names }
             { buttons.collect::<Html>() }
             if let Some(pointed) = props.beside {
                 { pointable_lanes(&picture, pointed) }

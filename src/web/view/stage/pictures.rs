@@ -32,6 +32,8 @@ pub struct PicturesProps {
     pub nodes: Nodes,
     pub animation: Shared<Animation>,
     pub options: Options,
+    /// There are no tabs.
+    pub is_bare: bool,
 }
 
 #[component]
@@ -72,6 +74,10 @@ pub fn Pictures(props: &PicturesProps) -> Html {
     };
     let cluster_is_in_front = state.stage.front() == View::Cluster;
     let has_cluster = shows_both || cluster_is_in_front && shown != View::Timing;
+    let runs = state.second_run().map(|_| match is_crowd(&state.show().run) {
+        true => "has-two-runs has-crowds",
+        false => "has-two-runs",
+    });
     let class = classes!(
         "stage",
         "has-pictures",
@@ -91,12 +97,14 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             {onkeydown}
         >
             <div class="stage-ruler" ref={ruler} />
-            if has_cluster && offers_partition(state, &options) {
+            if has_cluster && !props.is_bare && offers_partition(state, &options) {
                 { network_buttons(page, animation, &side) }
             }
-            { tabs.view(&on_choice) }
+            if !props.is_bare {
+                { tabs.view(&on_choice) }
+            }
             if has_cluster {
-                <div class="cluster-scroll" id={cluster_is_in_front.then_some("stage")} tabindex="-1">
+                <div class={classes!("cluster-scroll", runs)} id={cluster_is_in_front.then_some("stage")} tabindex="-1">
                     <MovingCluster {page} {animation} options={options.clone()} on_side={side.setter()} />
                 </div>
             }
@@ -105,7 +113,7 @@ pub fn Pictures(props: &PicturesProps) -> Html {
             } else if shows_both || !has_cluster {
                 <Diagram {state} {to} nodes={nodes.clone()} {animation} {beside} invited={options.invited} has_client_buttons={!is_first_story} />
             }
-            if is_phone {
+            if shown == View::Steps {
                 { steps(state, &options) }
             }
         </div>
@@ -137,7 +145,7 @@ fn use_side(state: &State) -> (UseStateHandle<Option<Side>>, Option<Callback<Key
 }
 
 fn offers_partition(state: &State, options: &Options) -> bool {
-    options.controls != Controls::Few
+    matches!(options.controls, Controls::Usual | Controls::All)
         && !options.is_only_shown
         && !is_crowd(&state.show().run)
         && state.second_run().is_none()

@@ -1,4 +1,4 @@
-//! The algorithm's steps. They stand in the panel, and on a phone with the pictures.
+//! The algorithm's steps. They are in the panel, and on a phone under a tab of their own.
 
 use lockscope_cluster::Options;
 use lockscope_diagram::Element;

@@ -53,11 +53,12 @@ impl Challenge {
     /// Takes the place of the lesson's progress bar.
     pub fn way_back(&self) -> Html {
         html! {
-            <div class="words-head">
+            <p class="challenge-place">
                 <a href={site::url_of(LIST)}>{ "← " }{ strings::frame::ALL_CHALLENGES }</a>
-                <b>{ isolated(&self.place) }</b>
+                { " " }
+                <span>{ isolated(&self.place) }</span>
                 <b class="challenge-name" aria-hidden="true">{ isolated(&self.name) }</b>
-            </div>
+            </p>
         }
     }
 }

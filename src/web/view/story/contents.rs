@@ -1,25 +1,42 @@
-//! The row above the words: the lesson's name, its progress bar, and the list of parts.
+//! The row above the words: the lesson's name, its progress bar, the list of parts, and *Explore*.
 
 use lockscope_narrate::isolated;
 use lockscope_state::action::{PlaybackAction, StoryAction, TaskAction};
 use lockscope_state::story::script::Content;
 use lockscope_state::{Action, strings};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::challenge::Challenge;
 use super::from_figure::Figure;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::site::url_of;
+use crate::view::explore::explore_button;
+use crate::view::translation::translatable;
 use crate::view::widgets::close_popover;
 
-/// The bar and its list.
-pub fn contents(StateProps { state, to }: &StateProps) -> Html {
-    if let Some(figure) = Figure::of_page() {
-        return figure.way_back();
+/// The row. A figure's run and a challenge have their way back in place of the progress bar.
+pub fn contents(page: &StateProps) -> Html {
+    let state = &page.state;
+    let way_back = Figure::of_page().map(|figure| figure.way_back());
+    html! {
+        <div class="words-head">
+            if let Some(way_back) = way_back.or_else(|| Some(Challenge::of(state)?.way_back())) {
+                { way_back }
+            } else {
+                <Progress ..page.clone() />
+            }
+            if state.has_story() {
+                { explore_button(&page.to) }
+            }
+        </div>
     }
-    if let Some(challenge) = Challenge::of(state) {
-        return challenge.way_back();
-    }
+}
+
+/// The bar and its list. The list is only drawn while it is open.
+#[component]
+fn Progress(StateProps { state, to }: &StateProps) -> Html {
+    let is_open = use_state_eq(|| false);
     let script = state.story.script();
     let slides = script.slides[..=script.end].iter().map(|slide| slide.content).enumerate();
     // A quiz counts only its questions.
@@ -43,15 +60,23 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
         }
         level => strings::level(level).into(),
     };
-    html! {
-        <div class="words-head">
+    let (opened, toggled, sent) = (is_open.setter(), is_open.setter(), to.clone());
+    let onclick = move |_| {
+        opened.set(true);
+        sent.dispatch(Action::Playback(PlaybackAction::Pause));
+    };
+    let ontoggle = move |event: Event| {
+        toggled.set(event.target_unchecked_into::<Element>().matches(":popover-open") == Ok(true));
+    };
+    translatable(html! {
+        <>
             <button
                 type="button"
                 class="progress"
                 popovertarget="contents"
                 title={strings::ALL_PARTS}
                 aria-label={format!("{} {place}. {}", state.lesson().title, strings::ALL_PARTS)}
-                onclick={on_click(to, Action::Playback(PlaybackAction::Pause))}
+                {onclick}
             >
                 <span class="lesson-title">{ isolated(&state.lesson().title) }</span>
                 { " " }
@@ -62,16 +87,20 @@ pub fn contents(StateProps { state, to }: &StateProps) -> Html {
                     }
                 </span>
             </button>
-            <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS}>
-                <ol>{ for parts }</ol>
-                <ul>{ for tasks }</ul>
+            <nav popover="auto" id="contents" aria-label={strings::ALL_PARTS} {ontoggle}>
+                if *is_open {
+                    <ol>{ for parts }</ol>
+                    <ul>
+                        { for tasks }
+                        if let Some(route) = state.race_address() {
+                            <li><a href={url_of(&route)}>{ strings::RACE_ALL }</a></li>
+                        }
+                    </ul>
+                }
                 { close_popover("contents".into()) }
             </nav>
-            if let Some(route) = state.race_address() {
-                <a href={url_of(&route)}>{ strings::RACE_ALL }</a>
-            }
-        </div>
-    }
+        </>
+    })
 }
 
 fn entry(title: &str, is_current: bool, onclick: Callback<MouseEvent>) -> Html {

@@ -7,6 +7,7 @@ use lockscope_state::action::{
 use lockscope_state::links::address::Route;
 use lockscope_state::page::DialogKind;
 use lockscope_state::page::layout::Layout;
+use lockscope_state::story::Pace;
 use lockscope_state::story::main_button::{MainButton, MainEffect};
 use lockscope_state::story::script::Content;
 use lockscope_state::{Action, State, strings};
@@ -85,14 +86,23 @@ pub fn focus_task() {
     browser::focus_soon("task-title");
 }
 
-/// The foot of the panel.
-pub fn story_controls(props: &StateProps) -> Html {
+/// *Previous part*, if there is one.
+pub fn previous_button(StateProps { state, to }: &StateProps) -> Html {
+    html! {
+        if state.can_go_back() && Challenge::of(state).is_none() {
+            <button type="button" class="quietly previous" onclick={on_click(to, Action::Story(StoryAction::Back))}>
+                { strings::frame::PREVIOUS }
+            </button>
+        }
+    }
+}
+
+/// The foot of the panel. A phone has no room there for *Previous part*.
+pub fn story_controls(props: &StateProps, has_previous: bool) -> Html {
     html! {
         <>
-            if props.state.can_go_back() && Challenge::of(&props.state).is_none() {
-                <button type="button" class="quietly previous" onclick={on_click(&props.to, Action::Story(StoryAction::Back))}>
-                    { strings::frame::PREVIOUS }
-                </button>
+            if has_previous {
+                { previous_button(props) }
             }
             <>
                 if props.state.offers_exercise() && !props.state.workbench.is_open() {
@@ -107,7 +117,7 @@ pub fn story_controls(props: &StateProps) -> Html {
 }
 
 /// *Workbench*, *Present* and *Share*. The class view has only its way out.
-pub fn story_tools(props: &StateProps) -> Html {
+pub fn story_tools(props: &StateProps, is_calm: bool) -> Html {
     let StateProps { state, to } = props;
     let present = |action| on_click(to, Action::Present(action));
     let workbench =
@@ -118,7 +128,9 @@ pub fn story_tools(props: &StateProps) -> Html {
                 { strings::LEAVE }
             </button>
         } else {
-            { toggle(strings::WORKBENCH_SWITCH, state.workbench.is_open(), workbench) }
+            if !is_calm {
+                { toggle(strings::WORKBENCH_SWITCH, state.workbench.is_open(), workbench) }
+            }
             <button type="button" class="quietly" data-fullscreen="enter" onclick={present(PresentAction::Enter)}>
                 { strings::PRESENT }
             </button>
@@ -148,7 +160,9 @@ fn main_button(props: &StateProps) -> Html {
         2 if decides => {}
         _ => {
             // A new question ignores only keys, because a key may have been meant to skip.
-            pressed.to.dispatch(Action::Story(StoryAction::Read(slide)));
+            if pressed.state.story.pace() == Pace::Guard {
+                pressed.to.dispatch(Action::Story(StoryAction::Read(slide)));
+            }
             press_main(&pressed);
         }
     });

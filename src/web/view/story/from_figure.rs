@@ -42,6 +42,6 @@ impl Figure {
     /// Takes the place of a lesson's progress bar.
     pub fn way_back(&self) -> Html {
         let href = browser::site::file_url(&self.address);
-        html! { <div class="words-head"><a class="way-back" {href}>{ strings::frame::BACK_TO_ARTICLE }</a></div> }
+        html! { <a class="way-back" {href}>{ strings::frame::BACK_TO_ARTICLE }</a> }
     }
 }

@@ -23,11 +23,14 @@ pub fn prediction(question: usize, decided: bool, props: &StateProps) -> Html {
     let is_ahead = !decided && state.story.pace() == Pace::Travel(state.story.slide());
     html! {
         <div id="predict" class={classes!("prediction", decided.then_some("decided"), is_ahead.then_some("is-ahead"))}>
+            if let Some(is_right) = state.result_of_guess(question).filter(|_| decided) {
+                <p class={classes!("result", is_right.then_some("is-right"))}>{ strings::result_of_guess(is_right) }</p>
+            }
             <p class="given">{ isolated(given) }</p>
             <h1 id="question" tabindex="-1">{ isolated(asked) }</h1>
             if state.page.is_presenting() { { vote::legend(question, decided, props) } }
             <ol class="answers">{ for answers }</ol>
-            if decided { <p class="feedback">{ isolated(&state.feedback(question)) }</p> }
+            if decided { <p class="feedback">{ isolated(state.feedback(question)) }</p> }
         </div>
     }
 }
@@ -47,13 +50,7 @@ fn answer(row: &Row, props: &StateProps) -> Html {
     let guessed = !in_class && state.guess_for(row.question) == Some(row.index);
     let class =
         classes!("answer", row.happened.then_some("happened"), guessed.then_some("guessed"));
-    let tag = if row.happened && state.asks_for_change(row.question) {
-        Some(strings::quiz::PREVENTS_IT)
-    } else if state.lesson().predictions[row.question].asks_why() {
-        strings::reason_tag(guessed, row.happened)
-    } else {
-        strings::answer_tag(guessed, row.happened)
-    };
+    let tag = strings::answer_tag(guessed, row.happened);
     let words = html! {
         <>
             <span class="answer-key">{ row.place + 1 }<span class="aloud">{ "." }</span></span>

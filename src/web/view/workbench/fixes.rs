@@ -4,7 +4,7 @@ use lockscope_core::run::{Edit, parse_edit};
 use lockscope_lesson::Defence;
 use lockscope_state::action::{Against, EditAction, SearchAction};
 use lockscope_state::current_run::number_field::{in_seconds, seconds};
-use lockscope_state::{Action, strings};
+use lockscope_state::{Action, State, strings};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -61,22 +61,33 @@ pub fn fixes(StateProps { state, to }: &StateProps) -> Html {
     }
 }
 
-/// The switches that a task allows. The TTL takes a keyboard, so it comes only if the task needs it.
-pub fn switches(StateProps { state, to }: &StateProps) -> Html {
+/// The TTL takes a keyboard, so a task has its field only if it needs it.
+fn needs_ttl(state: &State) -> bool {
     let ttl = state.ttl().map(|(key, _)| key);
-    let sets_ttl = |edit: &Edit| edit.setting().is_some_and(|(key, ..)| Some(key) == ttl);
-    let is_allowed = |(_, defence): &(usize, &Defence)| {
+    state.task_needs(|edit| edit.setting().is_some_and(|(key, ..)| Some(key) == ttl))
+}
+
+fn allowed_defences(state: &State) -> impl Iterator<Item = (usize, &Defence)> {
+    state.defences().into_iter().filter(|(_, defence)| {
         let edit = parse_edit(&defence.edit.text, &[]).ok();
         let setting = edit.as_ref().and_then(Edit::setting);
         setting.is_none_or(|(key, ..)| state.task_allows_setting(key))
-    };
+    })
+}
+
+pub fn has_switches(state: &State) -> bool {
+    needs_ttl(state) || allowed_defences(state).next().is_some()
+}
+
+/// The settings that a task allows.
+pub fn switches(StateProps { state, to }: &StateProps) -> Html {
     html! {
         <>
-            for (index, defence) in state.defences().into_iter().filter(is_allowed) {
-                { toggle(&defence.title, state.edits().contains(&defence.edit.text), on_click(to, Action::Edit(EditAction::Defend(index)))) }
-            }
-            if state.task_needs(sets_ttl) {
+            if needs_ttl(state) {
                 <Ttl {state} {to} />
+            }
+            for (index, defence) in allowed_defences(state) {
+                { toggle(&defence.title, state.edits().contains(&defence.edit.text), on_click(to, Action::Edit(EditAction::Defend(index)))) }
             }
         </>
     }

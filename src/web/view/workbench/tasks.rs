@@ -4,15 +4,16 @@ use lockscope_lesson::LessonTask;
 use lockscope_narrate::isolated;
 use lockscope_state::action::{EditAction, PageAction, StoryAction, TaskAction};
 use lockscope_state::page::DialogKind;
+use lockscope_state::page::layout::Layout;
 use lockscope_state::story::main_button::MainEffect;
 use lockscope_state::story::script::Content;
 use lockscope_state::story::tasks::StepStatus;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use super::fixes::switches;
-use crate::browser;
+use super::fixes::{has_switches, switches};
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::browser::{self, has_layout};
 use crate::view::homework::exercise::{ExerciseStatus, is_linked_run};
 use crate::view::homework::in_task::{assignment_link, author, is_homework};
 use crate::view::story::challenge::Challenge;
@@ -25,18 +26,25 @@ pub fn task(props: &StateProps) -> Html {
     let Some((_, task)) = state.task() else { return html! {} };
     let challenge = Challenge::of(state);
     let title = challenge.as_ref().map_or(strings::level(state.story.level()), |own| &own.name);
+    // Below a phone's switches, the hint would be out of sight.
+    let leads_with_help = has_layout(Layout::Phone) && has_switches(state);
     html! {
-        <section class="task" aria-labelledby="task-title">
+        <section class={classes!("task", (!state.is_at_start_of_task()).then_some("is-begun"))} aria-labelledby="task-title">
             <h1 id="task-title" tabindex="-1">{ isolated(title) }</h1>
             if let Some(challenge) = &challenge {
                 <p class="challenge-about">{ isolated(&challenge.about) }</p>
             }
             { author(is_linked_run(state)) }
             { goal(state, task) }
+            if leads_with_help {
+                { guidance(props, task) }
+            }
             if !state.workbench.is_open() {
                 { means(props) }
             }
-            { guidance(props, task) }
+            if !leads_with_help {
+                { guidance(props, task) }
+            }
             if is_homework() {
                 { way_to_assignment(state) }
                 <ExerciseStatus ..props.clone() />
@@ -105,7 +113,7 @@ fn means(props: &StateProps) -> Html {
     let look = if main_solves && needs_fault { "primary" } else { "plain" };
     // Each button keeps its place, so that a second tap on Undo cannot start the task again.
     html! {
-        <div class={classes!("means", (state.is_at_start_of_task() && !can_undo && state.at_end()).then_some("is-untried"))}>
+        <div class={classes!("means", (state.is_at_start_of_task() && !can_undo).then_some("is-untried"))}>
             { switches(props) }
             if state.task_needs(|edit| edit.fault.word == "send") {
                 { by_hand(props) }

@@ -1,4 +1,4 @@
-//! A lesson's deed as a button on the thing that it concerns.
+//! The node or wire that a lesson's deed concerns.
 
 use lockscope_core::run::{Edit, EditTarget, NodeKind, Run};
 use lockscope_core::sim::ProcId;
@@ -6,36 +6,32 @@ use lockscope_core::sim::ProcId;
 use crate::hand::Act;
 use crate::tiers::Tiers;
 
-/// A button that does a lesson's deed.
+/// Where in the picture a learner can do a lesson's deed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Offer {
-    /// The words on the button.
-    pub words: String,
-    /// The thing that it stands on.
-    pub on: Thing,
+pub struct DeedTarget {
+    /// The node that it concerns, among the others of its row, so that they give nothing away.
+    pub row: Vec<ProcId>,
     /// The ordinary press that causes the same fault, and so does the deed too.
     pub same_as: Option<Act>,
 }
 
 /// Something in the picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Thing {
-    /// A node.
+enum Thing {
     Node(ProcId),
     /// A wire, upper end first.
     Wire(ProcId, ProcId),
 }
 
-impl Offer {
+impl DeedTarget {
     /// `named` is the id of the node that the author chose. Otherwise the deed's first fault decides,
     /// or else its setting for the storage.
     pub(crate) fn of(
         run: &Run,
         tiers: &Tiers,
-        words: &str,
         named: Option<&str>,
         added: &[&Edit],
-    ) -> Option<Offer> {
+    ) -> Option<DeedTarget> {
         let edit = added.iter().find(|edit| edit.fault.is_fault).or(added.first());
         let found = edit.and_then(|edit| Some((*edit, thing_of(run, tiers, edit)?)));
         let named = named.and_then(|id| run.names().find(id)).map(Thing::Node);
@@ -50,7 +46,11 @@ impl Offer {
             (Some("cut"), Thing::Wire(upper, lower)) => Some(Act::Cut(upper, lower)),
             _ => None,
         };
-        Some(Offer { words: words.into(), on, same_as })
+        let row = match on {
+            Thing::Node(node) => tiers.rows[tiers.row(node)?].clone(),
+            Thing::Wire(..) => Vec::new(),
+        };
+        Some(DeedTarget { row, same_as })
     }
 }
 

@@ -1,0 +1,100 @@
+// A lesson on a phone is calm: few controls, large words, and a picture that holds still.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { accessible } from "./axe.mjs";
+import { hiddenTexts } from "./frame_flaws.mjs";
+import { CORE, PHONE, button, hash } from "./lesson_page.mjs";
+import { hurried, page, running, shot } from "./lib.mjs";
+import { flaws, overlappingLabels, smallLabels } from "./stage_flaws.mjs";
+import { eachSlide, openToday, reaches, words } from "./story.mjs";
+
+const SMALL_PHONE = { ...PHONE, viewport: { width: 390, height: 664 }, reducedMotion: "reduce" };
+
+/** Runs in the page. Measures the stop on screen. */
+function measureStop() {
+  const shown = (selector) => [...document.querySelectorAll(selector)].filter((part) => part.checkVisibility({ visibilityProperty: true }));
+  const box = (part) => part.getBoundingClientRect();
+  const lines = (part) => Math.round(box(part).height / parseFloat(getComputedStyle(part).lineHeight));
+  const controls = shown("a[href], button, input, select, summary, [role=slider]")
+    .filter((control) => !control.closest(".stage, .narration, .skip-link") && box(control).width > 1 && box(control).bottom > 0);
+  const [storage] = shown(".cluster .is-store");
+  const isWhole = (part, frame) => box(part).height > 8 && box(part).top >= box(frame).top - 1 && box(part).bottom <= box(frame).bottom + 1;
+  return {
+    controls: controls.map((control) => control.textContent),
+    nodes: shown(".cluster .node-name").map((name) => name.textContent).join(),
+    storageTop: storage && box(storage).top,
+    hiddenWrites: storage ? [...storage.querySelectorAll(".writes > li")].slice(-2).filter((write) => !isWhole(write, storage)).length : 0,
+    longCards: shown(".client-card > .node-state").filter((state) => lines(state) > 2).map((state) => state.innerText),
+    hiddenAnswers: shown(".answer").filter((answer) => !isWhole(answer, answer.closest(".panel-body"))).length,
+  };
+}
+
+for (const id of CORE) {
+  test(`${id}: every stop is calm`, page(async ({ open }) => {
+    const tab = await openToday(open, `#/lesson/${id}`, SMALL_PHONE);
+    const storageTops = new Map();
+    await eachSlide(tab, async (slide) => {
+      if (slide === "story.end") return;
+      const { controls, nodes, storageTop, ...rest } = await tab.evaluate(measureStop);
+      assert.ok(controls.length <= 8, `${slide}: ${controls}`);
+      assert.deepEqual(rest, { hiddenWrites: 0, longCards: [], hiddenAnswers: 0 }, slide);
+      for (const check of [flaws, overlappingLabels, hiddenTexts]) assert.deepEqual(await tab.evaluate(check), [], slide);
+      assert.deepEqual(await tab.evaluate(smallLabels, { least: 16, within: "#words :is(.prose > p, #question)", except: "code, button" }), [], slide);
+      if (storageTop) storageTops.set(nodes, [...storageTops.get(nodes) ?? [], storageTop]);
+      await shot(tab, `calm-${id}-${slide}`);
+    });
+    assert.ok(storageTops.size > 0);
+    for (const [nodes, tops] of storageTops) assert.ok(Math.max(...tops) - Math.min(...tops) <= 8, `${nodes}: ${tops}`);
+  }));
+}
+
+test("Explore brings back the other controls, and stays on until it is turned off", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/lease-expiration", SMALL_PHONE);
+  const others = [button(tab, "Pause A"), tab.locator("#show-diagram"), tab.getByRole("slider"), tab.getByRole("switch", { name: "Workbench" })];
+  const shown = () => Promise.all(others.map((control) => control.first().isVisible()));
+  assert.deepEqual(await shown(), [false, false, false, false]);
+  await accessible(tab);
+  await button(tab, "Explore").tap();
+  await tab.reload();
+  await running(tab);
+  assert.deepEqual(await shown(), [true, true, true, true]);
+  await accessible(tab);
+  await others[1].first().tap();
+  await button(tab, "Explore").tap();
+  assert.deepEqual(await shown(), [false, false, false, false]);
+  await tab.locator(".cluster").waitFor();
+}));
+
+test("a press anywhere on a card offers to pause it", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/redlock", SMALL_PHONE);
+  const healthy = await hash(tab);
+  await tab.locator(".client-card .belief").first().tap();
+  await accessible(tab);
+  await tab.getByRole("menuitem", { name: "Pause A" }).tap();
+  assert.notEqual(await hash(tab), healthy);
+}));
+
+test("a goal marks its cards, and a press on one of them reaches it", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/zookeeper-recipe", SMALL_PHONE);
+  assert.equal(await tab.locator(".is-target").count(), 0);
+  await button(tab, /All parts$/).tap();
+  await button(tab.locator("#contents"), /Now wake C too early/).tap();
+  assert.equal(await tab.locator(".client-card.is-target").count(), 3);
+  await tab.locator(".is-target .detail").nth(1).tap();
+  await tab.getByRole("menuitem", { name: "Crash B", exact: true }).tap();
+  await hurried(tab, () => words(tab).getByText("You did it.").waitFor());
+}));
+
+test("a wrong answer says Not quite, and stands beside the right one", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/redlock?part=question.1", SMALL_PHONE);
+  await tab.locator("button.answer").first().tap();
+  await reaches(tab, "answer.1");
+  assert.match(await words(tab).innerText(), /^Not quite.*your answer.*right answer/s);
+}));
+
+test("a link to the workbench leaves a phone's picture in sight", page(async ({ open }) => {
+  const tab = await openToday(open, "#/lesson/lease-expiration?workbench=1", SMALL_PHONE);
+  assert.equal(await tab.locator(".with-workbench").count(), 0);
+  assert.ok(await tab.locator(".is-store").isVisible());
+}));
