@@ -15,15 +15,6 @@ pub type Reducer = fn(&State, Action) -> State;
 thread_local! {
     /// `None` until the workbench's chunk has loaded.
     pub static FULL_REDUCER: Cell<Option<Reducer>> = const { Cell::new(None) };
-    /// A state, an action, and the state that follows.
-    static FORESEEN: Cell<Option<(Rc<State>, Action, Rc<State>)>> = const { Cell::new(None) };
-}
-
-/// Works out what an action will lead to, so that the reducer has it at hand.
-pub fn foresee(state: &Shared<State>, action: Action) -> Option<Rc<State>> {
-    let next = Rc::new(state.after_without_workbench(action.clone())?);
-    FORESEEN.set(Some((state.0.clone(), action, next.clone())));
-    Some(next)
 }
 
 /// The state, wrapped for Yew's reducer.
@@ -48,11 +39,6 @@ impl PageStore {
             if !waiting.is_empty() {
                 return PageStore { state, waiting: Vec::new() }.after(notice);
             }
-        } else if let Some((before, foreseen, next)) = FORESEEN.take()
-            && Rc::ptr_eq(&before, &state)
-            && foreseen == action
-        {
-            state = next;
         } else {
             match state.after_without_workbench(action.clone()) {
                 Some(next) => state = Rc::new(next),

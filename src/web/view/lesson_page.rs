@@ -15,7 +15,7 @@ use super::explore::is_exploring;
 use super::frame::{Narration, Panel, Stage, caption};
 use super::page_effects::{
     use_address, use_first_press, use_focus, use_folded_header, use_handout, use_hands,
-    use_help_link, use_live_region, use_next_press, use_question_guard, use_root_attribute,
+    use_help_link, use_live_region, use_question_guard, use_root_attribute,
 };
 use super::saved_work_chunk::{self, use_saved_work};
 use super::shortcuts::use_shortcuts;
@@ -86,7 +86,6 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     let look = Look::of(state, use_layout(Layout::Phone));
     use_folded_header(!state.is_sandbox());
     use_first_press(props);
-    use_next_press(&props.state);
     let (said, handout) = (use_live_region(props), use_handout(state));
     let layout = match (state.page.is_presenting(), state.workbench.is_open()) {
         (true, _) => Some("present"),

@@ -1,18 +1,16 @@
 //! Keeps the browser in step with the state: address, focus, preferences, timer, live region and
 //! printing.
 
-use lockscope_cluster::Moment;
 use lockscope_state::action::{PageAction, StoryAction};
 use lockscope_state::links::address::Route;
 use lockscope_state::page::DialogKind;
-use lockscope_state::story::main_button::MainEffect;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::story::controls::press_main;
 use super::story::vote;
 use super::workbench_chunk;
-use crate::browser::dispatch::{Dispatcher, Shared, StateProps, foresee};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::live_region::LiveRegion;
 use crate::browser::{self, listen, pending, site, use_media};
 
@@ -75,31 +73,6 @@ pub fn use_focus(state: &State) {
         state.story.answers().trays.clone(),
     );
     use_effect_with((shown, around), |_| browser::keep_focus("main"));
-}
-
-/// Prepares the main button's next press while the learner reads. That simulates the next run, and
-/// makes the browser compile the code that draws it.
-#[hook]
-pub fn use_next_press(state: &Shared<State>) {
-    const DELAY_MILLIS: u32 = 100;
-    let is_at_rest = state.shows_slide() && !state.playback().playing && !state.workbench.is_open();
-    use_effect_with(is_at_rest.then(|| state.clone()), |state| {
-        let prepare = |state: Shared<State>| {
-            if let MainEffect::Do(action @ Action::Story(_)) = state.main_button().effect
-                && let Some(next) = foresee(&state, action)
-                && let Some(cluster) = next.cluster()
-            {
-                cluster.picture(
-                    Moment { event: next.head().event, at: next.head().at },
-                    &next.guided_cluster_options(),
-                );
-            }
-        };
-        let timer = state
-            .clone()
-            .map(|state| pending::after("next press", DELAY_MILLIS, move || prepare(state)));
-        move || drop(timer)
-    });
 }
 
 /// Remembers a class's votes.

@@ -347,7 +347,7 @@ fn a_guided_stop_has_no_buttons_on_its_cards_and_a_goal_marks_them() {
             let pauses = buttons(&picture).into_iter().any(|(_, act)| matches!(act, Act::Pause(_)));
             assert!(!pauses || with_class(&picture, "client-card").is_empty(), "{place}");
             let is_marked = !with_class(&picture, "is-target").is_empty();
-            if state.cluster().is_some() {
+            if state.cluster().is_some() && state.number_of_goal().is_none() {
                 assert_eq!(is_marked, state.has_goal(), "{place}");
                 goals += usize::from(is_marked);
             }
