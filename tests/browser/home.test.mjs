@@ -31,7 +31,7 @@ async function enterLesson(tab, target) {
   await tab.locator(".stage, #race").waitFor();
 }
 
-test("the playground leads down to the course, and the header stays unless the window is small", page(async ({ open }) => {
+test("the playground leads down to the course, and the header stays unless the window is low", page(async ({ open }) => {
   for (const viewport of SIZES) {
     const tab = await open("", { url, viewport });
     // A phone's first screen has only the menu, in the row above its picture.
@@ -45,7 +45,7 @@ test("the playground leads down to the course, and the header stays unless the w
     await tab.keyboard.press("Tab");
     assert.ok(await hasFocus(link(tab, FIRST_VISIT)));
     await cards(tab).last().scrollIntoViewIfNeeded();
-    assert.equal((await tab.getByRole("banner").boundingBox()).y === 0, !isPhone && viewport.height >= 512);
+    assert.equal((await tab.getByRole("banner").boundingBox()).y === 0, viewport.height >= 512);
     await tab.close();
   }
 }));

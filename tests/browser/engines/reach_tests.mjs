@@ -19,9 +19,9 @@ export const REACH_TESTS = {
 
   async "a chunk whose download is cut off is reported on the page, and only a damaged one is logged"({ browser, serve }) {
     let answer = (response) => response.destroy();
-    const url = await serve((request, response) => request.url.endsWith("split_story.wasm") && answer(response));
-    await browser.goto(`${url}lessons/break-it.html`);
-    await browser.see("[role=alert]", "page could not be loaded");
+    const url = await serve((request, response) => request.url.endsWith("split_redlock.wasm") && answer(response));
+    await browser.goto(`${url}lessons/redlock.html`);
+    await browser.see("[role=alert]", "servers of this lesson could not be loaded");
     assert.deepEqual(await browser.takeErrors(), []);
     answer = (response) => response.end("not a module");
     await browser.click("button", "Try again");
@@ -39,10 +39,11 @@ export const REACH_TESTS = {
     if (engine.keepsProfile) await browser.restart().then(() => browser.goto(url));
     // The start page loads the program ahead. Firefox logs an error if the reader leaves meanwhile.
     await browser.see("#offline", "Ready offline");
-    await browser.until(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("split_story.wasm")));
+    await browser.until(() => performance.getEntriesByType("resource").some(({ name }) => name.includes("style.css")));
     // So it does for the cards' pictures, and for fonts.
     await browser.until(() => [...document.images].every((image) => image.complete) && document.fonts.status === "loaded");
     await browser.click("#home a", "4. ZooKeeper");
+    await browser.click("button", "Explore");
     await browser.click(".stage-tools [role=switch]", "Workbench");
     await browser.see(".workbench [role=tab]");
     // The workbench needs another font, which must come from the saved site too.
