@@ -77,11 +77,11 @@ fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
     match said.to_lowercase().split('.').next().unwrap().trim() {
         "crashed" | "shut down" => world.is_down(node),
         "has the lock" => thinks && !reality.is_stale(node),
-        "“i have the lock” wrong" => thinks && reality.is_stale(node),
+        words if words.starts_with("“i have the lock”") => thinks && reality.is_stale(node),
         "asks again" => reality.is_stale(node) && reality.is_acquiring(node),
         _ if thinks => false,
-        "grant under way" => reality.is_unaware(node),
-        "released the lock" => {
+        "grant under way" | "is first in line" => reality.is_unaware(node),
+        "lock released" => {
             let mut ends = reality.past.iter().rev().filter_map(|own| match own.note()? {
                 Testimony::Free(grant, why) => Some((grantee(&reality.run.record, *grant)?, why)),
                 _ => None,
@@ -95,7 +95,7 @@ fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
         "stopped, no write" => world.has_ended(node),
         "waits" | "notified" | "too late" | "no quorum" | "checks the time" | "awaits a reply"
         | "needs 3 votes" => reality.is_acquiring(node),
-        "lock sus\u{ad}pended" => reality.session(node) == Some(SessionState::Unsure),
+        "lock in doubt" => reality.session(node) == Some(SessionState::Unsure),
         "session survived" => reality.session(node) == Some(SessionState::Resumed),
         "“i lost the lock”" if reality.has_only_been_disconnected(node) => false,
         "no lock" | "“i lost the lock”" | "gave the lock up" => {
