@@ -506,6 +506,7 @@ const parts = {
       await tab.addInitScript(timeFrames);
       const address = `${site.url}lessons/herd.html#run=${run}&event=1&view=cluster`;
       await tab.goto(address);
+      await tab.getByRole("button", { name: "Explore" }).click();
       await tab.getByRole("button", { name: `Pause ${last}` }).click();
       await tab.getByRole("button", { name: `Wake ${last}` }).first().click();
       for (let second = 0; second < amount(30, 1); second += 1) {
