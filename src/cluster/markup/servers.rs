@@ -83,7 +83,14 @@ impl Painter<'_> {
         body.extend(self.data(server));
         body.extend(self.shapes.map(|shapes| (shapes.insides)(self, server)).unwrap_or_default());
         let class = if server.is_damaged { "harm" } else { "harm is-waste" };
-        body.extend(server.harm.as_ref().map(|harm| words(class, harm)));
+        let harm = server.harm.as_ref().map(|harm| words(class, harm));
+        match harm {
+            // In the body it would take a line, and move the storage.
+            Some(harm) if self.has_only_values(server) && server.values.len() > 1 => {
+                head.insert(2, harm);
+            }
+            _ => body.extend(harm),
+        }
         let class = [shape, &self.server_class(server)].concat();
         let faults = self.fault_label(node, &server.condition);
         let mut element = self.node_box((node, &class), [head, body], &server.condition, faults);
@@ -113,6 +120,13 @@ impl Painter<'_> {
             || self.tiers.is_crowd
     }
 
+    /// Whether it is a storage without keys or tables.
+    pub fn has_only_values(&self, server: &Server) -> bool {
+        self.tiers.row(server.node) > Some(self.tiers.clients)
+            && server.keys.is_empty()
+            && server.tables.is_empty()
+    }
+
     fn server_class(&self, server: &Server) -> String {
         let outcome = match server.writes.last().map(|write| write.role) {
             _ if server.values.iter().any(|value| value.expected.is_some()) => "is-harmed ",
@@ -121,10 +135,7 @@ impl Painter<'_> {
             Some(Role::Fenced) => "has-rejected ",
             _ => "",
         };
-        let has_one_value = self.tiers.row(server.node) > Some(self.tiers.clients)
-            && server.values.len() == 1
-            && server.keys.is_empty()
-            && server.tables.is_empty();
+        let has_one_value = self.has_only_values(server) && server.values.len() == 1;
         let own =
             server.members.is_empty().then(|| self.node_class(server.node, &server.condition));
         [

@@ -21,6 +21,9 @@ impl Painter<'_> {
                 self.value(value, row)
             })),
         };
+        if parts.len() > 1 && self.has_only_values(server) {
+            parts = vec![tag("div", "values", parts)];
+        }
         // The writes of clients that go on for ever are routine, until something is wrong.
         let matters = self.run.cut_off.is_empty()
             || matches!(self.options.controls, Controls::Hidden | Controls::Usual)
