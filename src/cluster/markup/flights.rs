@@ -50,6 +50,15 @@ impl Shown<'_> {
     }
 }
 
+/// Whether a text has all words of a label in a row. A gloss, as in “0 (refused)”, is not needed.
+fn quotes(text: &str, label: &str) -> bool {
+    let label = label.split_once(" (").map_or(label, |(name, _)| name);
+    let [text, label] = [text, label].map(|own| {
+        Vec::from_iter(own.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()))
+    });
+    !label.is_empty() && text.windows(label.len()).any(|words| words == label)
+}
+
 impl Painter<'_> {
     pub fn flights(&self, all: &[&Flight]) -> Vec<Element> {
         // A story in plain words has nothing to say about a heartbeat's dot, or about connecting.
@@ -147,20 +156,16 @@ impl Painter<'_> {
         alike.get(alike.len() / 2).is_some_and(|speaker| speaker.id == flight.id)
     }
 
-    /// Whether a stop is about a message: its event sends it, its words name it, a card waits for it,
+    /// Whether a stop is about a message: its event sends it, its words quote it, a card waits for it,
     /// or it goes wrong.
     fn is_subject(&self, flight: &Flight, &(event, ref words): &(EventId, String)) -> bool {
-        let has = |wanted| words.split([' ', '“', '”', ',', '.']).any(|word| word == wanted);
-        let is_named = flight.label.split_whitespace().next().is_some_and(has);
-        let is_request = self.run.record.message(flight.id).sent == event
-            && (self.run.record.event(event).note().is_some() || has("reply"));
         let awaits = |client: &Client| {
             client.belief == Belief::GrantUnderWay
                 && [flight.wire.0, flight.wire.1].contains(&client.node)
         };
         let is_grant = flight.role == Role::Hold && self.scene.clients.iter().any(awaits);
-        is_request
-            || is_named
+        self.run.record.message(flight.id).sent == event
+            || quotes(words, &flight.label)
             || is_grant
             || flight.is_lost
             || matches!(flight.role, Role::Stale | Role::Fenced)

@@ -366,7 +366,10 @@ fn a_stop_keeps_only_the_messages_that_it_is_about() {
     for (id, part, kept) in [
         ("redlock", "released", "EVAL"),
         ("without-a-lock", "locked", "OK"),
+        ("one-redis", "script", "0 (refused)"),
         ("redlock", "five", ""),
+        // These words have the “it” of a reply “it exists”.
+        ("herd", "predecessor", ""),
     ] {
         let state = open(id, part);
         let cluster = state.show().cluster();
