@@ -39,28 +39,41 @@ const ROOM: i32 = 14;
 
 /// Lays a run out.
 pub fn layout(run: &Run, width: i32) -> Picture {
-    laid_out(run, width, None)
+    laid_out(run, width, Purpose::Alone)
 }
 
 /// Lays out a run during a drag. `map` fixes all heights up to and including the dragged edge. Only
 /// later events move.
 pub fn layout_frozen(run: &Run, width: i32, map: &Frozen, edge: Micros) -> Picture {
-    laid_out(run, width, Some((map, edge)))
+    laid_out(run, width, Purpose::Drag(map, edge))
 }
 
 /// Lays two runs out so that the same moment lies at the same height in both.
 pub fn layout_both(runs: [&Run; 2], width: i32) -> [Picture; 2] {
-    let [one, other] = runs.map(|run| laid_out(run, width, None));
+    let [one, other] = runs.map(|run| laid_out(run, width, Purpose::Alone));
     let map = Frozen::both(&one, &other);
-    runs.map(|run| laid_out(run, width, Some((&map, Micros(u64::MAX)))))
+    runs.map(|run| laid_out(run, width, Purpose::Comparison(&map)))
 }
 
-fn laid_out(run: &Run, width: i32, frozen: Option<(&Frozen, Micros)>) -> Picture {
+#[derive(Clone, Copy)]
+enum Purpose<'m> {
+    Alone,
+    /// The map fixes the heights up to this edge.
+    Drag(&'m Frozen, Micros),
+    /// The map fixes all heights, so a label cannot ask for more room.
+    Comparison(&'m Frozen),
+}
+
+fn laid_out(run: &Run, width: i32, purpose: Purpose) -> Picture {
+    let (frozen, is_compared) = match purpose {
+        Purpose::Alone => (None, false),
+        Purpose::Drag(map, edge) => (Some((map, edge)), false),
+        Purpose::Comparison(map) => (Some((map, Micros(u64::MAX))), true),
+    };
     let scene = Scene::of(run);
     let signs = signs(run);
     let mut extra = vec![0; scene.moments.len()];
     let knots = |extra: &[i32]| knots(&scene, HEADER + 22, extra, frozen);
-    let is_compared = frozen.is_some_and(|(_, edge)| edge == Micros(u64::MAX));
     for _ in 1..ROUNDS {
         let knots = knots(&extra);
         let (picture, missing) = compose(run, &scene, &signs, width, knots, is_compared);
