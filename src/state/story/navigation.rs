@@ -13,6 +13,7 @@ use super::script::{Content, Slide, variant_index};
 use super::{Fit, Pace, Stride};
 use crate::action::StoryAction;
 use crate::stage::Playhead;
+use crate::stage::View;
 use crate::{State, own_edits};
 
 impl State {
@@ -23,7 +24,7 @@ impl State {
             StoryAction::Back => self.go_back(),
             StoryAction::Read(slide) => self.end_guard(slide),
             StoryAction::Open(content) => self.open_content(content),
-            StoryAction::Resume => self.open_slide(self.story.slide),
+            StoryAction::Resume => self.resume(),
             StoryAction::Follow(variant) => self.follow_link(variant),
             StoryAction::MovePause(instruction) => self.move_pause(instruction),
         }
@@ -282,6 +283,14 @@ impl State {
         self.workbench.end_perspective();
         self.story.stride = Stride::Slide;
         self.arrive_at(index);
+    }
+
+    /// Returns to the slide, and to the picture that its words are about.
+    fn resume(&mut self) {
+        self.open_slide(self.story.slide);
+        if self.chosen_tab() != Some(View::Both) {
+            self.open_picture(None);
+        }
     }
 
     /// Puts one of the lesson's own runs on screen.

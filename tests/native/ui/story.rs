@@ -1,13 +1,14 @@
 //! Tests of the story: where playing stops, deeds, questions, and words that stay true.
 
-use lockscope_core::sim::Micros;
+use lockscope_cluster::Act;
+use lockscope_core::sim::{Micros, ProcId};
 use lockscope_lesson::{Lesson, Level};
 use lockscope_state::action::{
-    AnswerAction, EditAction, PlaybackAction, PresentAction, StoryAction, TaskAction,
+    AnswerAction, EditAction, PlaybackAction, PresentAction, StageAction, StoryAction, TaskAction,
     WorkbenchAction,
 };
 use lockscope_state::links::address::Route;
-use lockscope_state::stage::StepSize;
+use lockscope_state::stage::{StepSize, View};
 use lockscope_state::story::main_button::MainEffect;
 use lockscope_state::story::script::Content;
 use lockscope_state::story::{Fit, Pace};
@@ -319,4 +320,15 @@ fn a_task_leads_back_to_the_summary_and_its_run() {
     let back = task.after(Action::Story(StoryAction::Resume));
     assert!(!task.shows_slide() && back.shows_slide());
     assert_eq!((slide(&back), back.show().hash()), (slide(&summary), summary.show().hash()));
+}
+
+#[test]
+fn back_to_the_story_brings_back_the_picture_of_its_words() {
+    let story = newest("redlock");
+    let paused = story.after(Action::Hand(Act::Pause(ProcId(5)), story.head().at));
+    for tab in [View::Steps, View::Timing, View::Diagram] {
+        let elsewhere = paused.after(Action::Stage(StageAction::Tab(tab)));
+        let back = elsewhere.after(Action::Story(StoryAction::Resume));
+        assert_eq!(back.shown_picture(Some(View::Steps)), View::Cluster, "{tab:?}");
+    }
 }
