@@ -213,6 +213,8 @@ test("the check finds a nameless button, and faint text also where an exemption 
 /** Presses Tab from `first` to the end of the page. Each stop must be in sight, with a wide ring. Returns the regions passed. */
 async function tabThrough(tab, first) {
   const regions = [];
+  // *Play* lets a finger through for a moment after time has stopped, and would count as covered.
+  await tab.locator("#play").evaluate((play) => Promise.allSettled(play.getAnimations().map(({ finished }) => finished)));
   await tab.keyboard.press("Shift");
   await first.focus();
   for (let stops = 0; stops < 200; stops += 1) {
@@ -284,7 +286,7 @@ for (const [width, height] of [[390, 844], [320, 640], [844, 390], [640, 400]]) 
       // The rows above the picture, the verdict, and the rows of a program or table are 24 px high at least, and all else 44 px.
       const small = await tab.locator("button, select").evaluateAll((all) => all
         .filter((control) => control.checkVisibility() && !control.closest(".stage, .prose"))
-        .map((control) => [control.getBoundingClientRect(), control.ariaLabel ?? control.textContent, control.closest(".top, .explore, .previous, .verdict, .progress, .program, .knows")])
+        .map((control) => [control.getBoundingClientRect(), control.ariaLabel ?? control.textContent, control.closest(".top, .previous, .verdict, .progress, .program, .knows")])
         .filter(([box, , dense]) => box.height < (dense ? 24 : 43.5) || box.width < 24)
         .map(([box, name]) => `${name}: ${Math.round(box.width)}×${Math.round(box.height)}`));
       assert.deepEqual(small, [], view);

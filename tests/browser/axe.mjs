@@ -86,15 +86,13 @@ async function findings([within, options, exemptions]) {
   const { axe } = globalThis;
   // The scroll shadow is a gradient, and axe-core measures no text on a gradient.
   // It takes a tool that is scrolled half under a sticky bar for a small one, and cannot measure words that lie there.
-  // So it does with a tool that a phone's words have scrolled out of their box.
   // Any page may be scrolled like that, because Playwright scrolls when it has to try a click again.
   // It knows that the stage cuts off the rest of a run only if the stage can scroll.
   // It takes the content of a section that is not laid out yet for an overlap.
   // The editor's field is transparent, because the lines behind it show its text.
   const plain = new CSSStyleSheet();
   plain.replaceSync(`.panel-body, .panel-steps, .problem-programs, .beside-editor, .problem-words { background-image: none !important; }
-    .top, .tool-foot, .history, .panel-foot > *, .transport-buttons, .stage-frame::after { position: static !important; }
-    .narration { contain: none !important; }
+    .top, .tool-foot, .history { position: static !important; }
     .editor textarea { color: inherit !important; }
     .stage-scroll > .picture { margin-block-end: 100vh; } .home section { content-visibility: visible !important; }`);
   document.adoptedStyleSheets.push(plain);
@@ -116,8 +114,20 @@ async function findings([within, options, exemptions]) {
   // It cannot tell whether a single letter is a word or an icon.
   const isLetter = ({ id, element }) => id === "label-content-name-mismatch" && element.matches(".node-title")
     && element.ariaLabel.endsWith(` ${element.textContent.trim()}`);
+  // The edge of a scrolling text may cut through a link, so a covered target is measured again once it is in sight.
+  const isLargeInSight = async ({ id, element, checks }) => {
+    if (id !== "target-size" || !checks.some(({ data }) => data?.messageKey === "partiallyObscured")) return false;
+    const boxes = (box) => (box ? [[box, box.scrollLeft, box.scrollTop], ...boxes(box.parentElement)] : []);
+    const before = boxes(element);
+    element.scrollIntoView({ block: "center", behavior: "instant" });
+    const { passes } = await axe.run(element, { runOnly: [id], elementRef: true });
+    for (const [box, left, top] of before) box.scrollTo({ left, top, behavior: "instant" });
+    return passes.some(({ nodes }) => nodes.some((node) => node.element === element));
+  };
+  const violated = [];
+  for (const one of each(violations)) if (!(await isLargeInSight(one))) violated.push(one);
   const line = (kind) => ({ id, html, checks }) => `${id} ${kind}: ${html.slice(0, 200)} ${checks.map(({ message }) => message).join(". ")}`;
-  return [...each(violations).map(line("violated")), ...each(incomplete).filter((one) => !exempt(one) && !isDot(one) && !isLetter(one)).map(line("undecided"))];
+  return [...violated.map(line("violated")), ...each(incomplete).filter((one) => !exempt(one) && !isDot(one) && !isLetter(one)).map(line("undecided"))];
 }
 
 /** Fails on any finding of axe-core. The selector `within` limits the check. Other options go to axe-core. */

@@ -5,9 +5,11 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hiddenTexts } from "./frame_flaws.mjs";
 import { CORE, PHONE, button, hash } from "./lesson_page.mjs";
-import { hurried, page, running, shot } from "./lib.mjs";
+import { ALL_CASES, hurried, page, running, shot } from "./lib.mjs";
+import { atRest } from "./rest.mjs";
 import { flaws, overlappingLabels, smallLabels } from "./stage_flaws.mjs";
-import { eachSlide, openToday, reaches, words } from "./story.mjs";
+import { CASE_IDS, LESSON_IDS, eachSlide, openToday, reaches, storyAddress, words } from "./story.mjs";
+import { showTools, tool, workbench } from "./workbench.mjs";
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 390, height: 664 }, reducedMotion: "reduce" };
 
@@ -17,7 +19,7 @@ function measureStop() {
   const box = (part) => part.getBoundingClientRect();
   const lines = (part) => Math.round(box(part).height / parseFloat(getComputedStyle(part).lineHeight));
   const controls = shown("a[href], button, input, select, summary, [role=slider]")
-    .filter((control) => !control.closest(".stage, .narration, .skip-link") && box(control).width > 1 && box(control).bottom > 0);
+    .filter((control) => !control.closest(".stage, #words, .caption, .skip-link") && box(control).width > 1 && box(control).bottom > 0);
   const [storage] = shown(".cluster .is-store");
   const isWhole = (part, frame) => box(part).height > 8 && box(part).top >= box(frame).top - 1 && box(part).bottom <= box(frame).bottom + 1;
   return {
@@ -30,22 +32,54 @@ function measureStop() {
   };
 }
 
+/** Runs in the page. Returns the cluster's words that stand on two lines. */
+function brokenWords() {
+  const texts = document.createTreeWalker(document.querySelector(".cluster"), NodeFilter.SHOW_TEXT);
+  const [broken, range] = [[], new Range()];
+  while (texts.nextNode()) {
+    if (texts.currentNode.parentElement.closest(".aloud")) continue;
+    for (const { 0: word, index } of texts.currentNode.data.matchAll(/\p{L}+/gu)) {
+      range.setStart(texts.currentNode, index);
+      range.setEnd(texts.currentNode, index + word.length);
+      if (range.getClientRects().length > 1) broken.push(word);
+    }
+  }
+  return broken;
+}
+
+/** Walks a story, checks what holds at every stop of every story, and passes the other measures to `visit`. */
+async function eachStop(tab, visit) {
+  const storageTops = new Map();
+  await eachSlide(tab, async (slide) => {
+    if (slide === "story.end") return;
+    const { controls, nodes, storageTop, ...rest } = await tab.evaluate(measureStop);
+    assert.ok(controls.length <= 8, `${slide}: ${controls}`);
+    assert.deepEqual(await tab.evaluate(smallLabels, { least: 16, within: "#words", except: "code, button" }), [], slide);
+    if (storageTop) storageTops.set(nodes, [...storageTops.get(nodes) ?? [], storageTop]);
+    await visit?.(slide, rest);
+  });
+  for (const [nodes, tops] of storageTops) assert.ok(Math.max(...tops) - Math.min(...tops) <= 8, `${nodes}: ${tops}`);
+  return storageTops;
+}
+
 for (const id of CORE) {
   test(`${id}: every stop is calm`, page(async ({ open }) => {
-    const tab = await openToday(open, `#/lesson/${id}`, SMALL_PHONE);
-    const storageTops = new Map();
-    await eachSlide(tab, async (slide) => {
-      if (slide === "story.end") return;
-      const { controls, nodes, storageTop, ...rest } = await tab.evaluate(measureStop);
-      assert.ok(controls.length <= 8, `${slide}: ${controls}`);
-      assert.deepEqual(rest, { hiddenWrites: 0, longCards: [], hiddenAnswers: 0 }, slide);
+    const tab = await openToday(open, storyAddress(id), SMALL_PHONE);
+    const storageTops = await eachStop(tab, async (slide, measures) => {
+      assert.deepEqual(measures, { hiddenWrites: 0, longCards: [], hiddenAnswers: 0 }, slide);
       for (const check of [flaws, overlappingLabels, hiddenTexts]) assert.deepEqual(await tab.evaluate(check), [], slide);
-      assert.deepEqual(await tab.evaluate(smallLabels, { least: 16, within: "#words :is(.prose > p, #question)", except: "code, button" }), [], slide);
-      if (storageTop) storageTops.set(nodes, [...storageTops.get(nodes) ?? [], storageTop]);
       await shot(tab, `calm-${id}-${slide}`);
     });
     assert.ok(storageTops.size > 0);
-    for (const [nodes, tops] of storageTops) assert.ok(Math.max(...tops) - Math.min(...tops) <= 8, `${nodes}: ${tops}`);
+  }));
+}
+
+/** These have several values, several storages, or a harm with a long name. */
+const FULL_STORAGES = ["what-a-fence-does-not-do", "seat-hold", "fail-over-forgets", "compensation-added-too-late", "slow-message-comes-back"];
+
+for (const id of ALL_CASES ? [...LESSON_IDS, ...CASE_IDS].filter((other) => !CORE.includes(other)) : FULL_STORAGES) {
+  test(`${id}: every stop has few controls, and the storage holds still`, page(async ({ open }) => {
+    await eachStop(await openToday(open, storyAddress(id), SMALL_PHONE));
   }));
 }
 
@@ -93,8 +127,40 @@ test("a wrong answer says Not quite, and stands beside the right one", page(asyn
   assert.match(await words(tab).innerText(), /^Not quite.*your answer.*right answer/s);
 }));
 
-test("a link to the workbench leaves a phone's picture in sight", page(async ({ open }) => {
-  const tab = await openToday(open, "#/lesson/lease-expiration?workbench=1", SMALL_PHONE);
-  assert.equal(await tab.locator(".with-workbench").count(), 0);
-  assert.ok(await tab.locator(".is-store").isVisible());
+for (const explores of [false, true]) {
+  test(`a link to the workbench leaves a phone's picture in sight, ${explores ? "with" : "without"} Explore`, page(async ({ open }) => {
+    const tab = await openToday(open, "#/lesson/lease-expiration?workbench=1", { ...SMALL_PHONE, explores });
+    assert.equal(await tab.locator(".with-workbench").count(), 0);
+    assert.ok(await tab.locator(".is-store").isVisible());
+    await showTools(tab);
+    await tab.waitForURL(/workbench=1/);
+    await tab.reload();
+    await workbench(tab).waitFor();
+  }));
+}
+
+test("five ZooKeeper clients fit a phone, also after a server has crashed", page(async ({ open }) => {
+  const tab = await openToday(open, "#/play?edition=4&part=free&time=4s&run=zookeeper~1s~2s", SMALL_PHONE);
+  await tab.locator('.cluster[data-cards="5"]').waitFor();
+  await button(tab, /^Crash/).first().tap();
+  await tab.getByRole("menuitem").first().tap();
+  await tab.locator(".member.is-down").waitFor();
+  await atRest(tab);
+  assert.deepEqual(await tab.evaluate(brokenWords), []);
+  for (const check of [flaws, overlappingLabels, hiddenTexts]) assert.deepEqual(await tab.evaluate(check), []);
+  const [storage, stage] = await Promise.all([".is-store", ".stage"].map((part) => tab.locator(part).boundingBox()));
+  assert.ok(storage.y + storage.height <= stage.y + stage.height);
 }));
+
+for (const [size, options] of Object.entries({ phone: SMALL_PHONE, laptop: { viewport: { width: 1366, height: 650 } } })) {
+  test(`${size}: Compare opens with its sentence in sight, and ZooKeeper's labels stay apart`, page(async ({ open }) => {
+    const tab = await openToday(open, "#/lesson/zookeeper-recipe?part=czxid", options);
+    await showTools(tab);
+    await tool(tab, /^Compare with/).click();
+    await tab.locator(".edge-picture text").first().waitFor();
+    await atRest(tab);
+    const { y, height } = await tab.locator("#parting").boundingBox();
+    assert.ok(y >= 0 && y + height <= options.viewport.height);
+    assert.deepEqual(await tab.evaluate(overlappingLabels), []);
+  }));
+}

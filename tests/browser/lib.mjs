@@ -305,6 +305,15 @@ function turnOnExplore() {
   }
 }
 
+/** Runs in the page, and leaves it as a tab that had the workbench open. Only there does a phone follow `workbench=1`. */
+function recallWorkbench() {
+  try {
+    sessionStorage["lockscope.workbench"] ??= "1";
+  } catch {
+    // Some frames have no storage.
+  }
+}
+
 const USUAL = { viewport: { width: 1280, height: 800 }, colorScheme: "light", reducedMotion: "no-preference" };
 
 /** Splits the options of `open`. A new profile starts a renderer, so a tab takes every option that it can. */
@@ -323,7 +332,7 @@ function forProfileAndTab({ viewport, colorScheme, reducedMotion, permissions, .
  * - `open(hash, options)`: opens the page in an empty profile and waits until the program runs (unless
  *   `options.started` is false); `options` are `viewport`, `colorScheme`, `reducedMotion`, `url` (of another server),
  *   `alsoAllow` (a second origin of the test), `ignoring` (names for `ignorePending`), `explores` and whatever else a Playwright context takes.
- *   The released lessons serve the tests of the tools, so on their site *Explore* is on unless `explores` is false;
+ *   The released lessons serve the tests of the tools, so on their site *Explore* is on unless `explores` is false, and `workbench=1` holds on a phone;
  * - `trouble`: `errors`, `foreign` and `requests` so far. A test that provokes an error empties `trouble.errors`.
  */
 export function page(body) {
@@ -342,6 +351,7 @@ export function page(body) {
       ignorePending(tab, ...ignoring);
       await prepare(tab);
       if (explores ?? releasedSites.has(url)) await tab.addInitScript(turnOnExplore);
+      if (releasedSites.has(url) && hash.includes("workbench=1")) await tab.addInitScript(recallWorkbench);
       await tab.goto(url + addressOf(hash));
       if (started) await running(tab);
       return tab;

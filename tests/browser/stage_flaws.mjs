@@ -34,7 +34,7 @@ export function flaws() {
 /** Names the labels of the sequence diagram and the timing diagram that lie on top of each other. */
 export function overlappingLabels() {
   const found = [];
-  for (const picture of document.querySelectorAll(".stage-scroll .picture, .stage-head, .timing-picture")) {
+  for (const picture of document.querySelectorAll(".stage-scroll .picture, .stage-head, .timing-picture, .edge-picture")) {
     // Text in a hidden SVG group still has a box.
     const isHidden = (element) => element !== picture && (getComputedStyle(element).display === "none" || isHidden(element.parentElement));
     const labels = [...picture.querySelectorAll("text")]

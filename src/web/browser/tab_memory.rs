@@ -1,4 +1,4 @@
-//! What a tab remembers across reloads: the reader's path, the way on from a problem, a class's
+//! What a tab remembers across reloads: the reader's path, the workbench, the way on from a problem, a class's
 //! hands and its way back, that the answers without a name are this tab's own, and who has worked here before.
 
 use lockscope_lesson::{Lesson, NextLesson};
@@ -42,6 +42,18 @@ pub fn keep_hands(state: &State) {
 pub fn recall_hands(state: State) -> State {
     let text = stored(&hands_key(state.lesson()));
     state.with_hands(text.split(',').map(|field| field.parse().ok()))
+}
+
+const WORKBENCH_KEY: &str = "lockscope.workbench";
+
+/// Notes whether the workbench is open.
+pub fn keep_workbench(is_open: bool) {
+    store(WORKBENCH_KEY, if is_open { "1" } else { "" });
+}
+
+/// Whether this tab last had the workbench open.
+pub fn had_workbench() -> bool {
+    !stored(WORKBENCH_KEY).is_empty()
 }
 
 const OWN_ANSWERS_KEY: &str = "lockscope.own-answers";

@@ -22,7 +22,6 @@ use lockscope_state::{Destination, State, strings};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::explore::is_exploring;
 use super::lesson_page::LessonPage;
 use super::playground_chunk::{self, PlaygroundChunk};
 use super::playground_opening::{self, OpeningChunk};
@@ -169,9 +168,10 @@ fn Loader(props: &LoaderProps) -> Html {
     let tries = use_state_eq(|| 0_u32);
     let setter = state.setter();
     let (id, mut place) = (props.id.clone(), props.place.clone());
-    // On a phone, the workbench would cover what the link is about. Whoever explores has asked for it.
-    place.workbench &=
-        place.perspective.is_some() || !browser::has_layout(Layout::Phone) || is_exploring();
+    // On a phone, the workbench would cover what somebody's link is about. A reload keeps it open.
+    place.workbench &= place.perspective.is_some()
+        || !browser::has_layout(Layout::Phone)
+        || tab_memory::had_workbench();
     use_effect_with(*tries, move |_| {
         pending::spawn("lesson", async move {
             let opened = open(&id, &place).await;

@@ -31,7 +31,7 @@ use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::browser::animation::{Animation, Nodes, use_animation};
 use crate::browser::dispatch::{Shared, StateProps, on_click, use_page};
 use crate::browser::storage::keeping;
-use crate::browser::{self, has_layout, use_layout, use_reveal};
+use crate::browser::{self, has_layout, tab_memory, use_layout, use_reveal};
 
 #[derive(Properties, PartialEq)]
 pub struct LessonPageProps {
@@ -71,6 +71,7 @@ pub fn LessonPage(opened: &LessonPageProps) -> Html {
     browser::use_reveal("stage", state.playback().playing.then_some(()));
     // A phone has the workbench's switch below its first screen.
     browser::use_reveal("stage", state.workbench.is_open().then_some(()));
+    use_effect_with(state.workbench.is_open(), |is_open| tab_memory::keep_workbench(*is_open));
     use_address(state);
     use_workbench_chunk(state.is_near_a_tool(), waiting, to);
     let (chunk, waits) = (workbench_chunk::loaded(), waiting > 0);
@@ -190,14 +191,11 @@ fn panel(props: &StateProps, nodes: &Nodes, look: &Look) -> Html {
         // The legend takes the room of the steps.
         let has_steps = !look.is_phone && !has_long_words(state);
         let steps = legend.or_else(|| has_steps.then(|| steps(state, &look.options)));
-        let switch = html! {
-            <>
-                { fix_switch(props, look.is_calm) }
-                if look.is_bare && state.story.level().is_none() {
-                    <div class="spare-room">{ previous_button(props) }</div>
-                }
-            </>
-        };
+        // A phone has room for one of the two.
+        let has_previous = look.is_bare && state.story.level().is_none();
+        let previous = || html! { <div class="spare-room">{ previous_button(props) }</div> };
+        let switch = fix_switch(props, look.is_calm).or_else(|| has_previous.then(previous));
+        let switch = switch.unwrap_or_default();
         (None, Some(Narration { caption, switch, steps: steps.unwrap_or_default() }))
     };
     let panel = Panel {
@@ -215,7 +213,7 @@ fn panel(props: &StateProps, nodes: &Nodes, look: &Look) -> Html {
         options: html! {
             if let Some(chunk) = sandbox {
                 { (chunk.variables)(state) }
-                { fix_switch(props, false) }
+                { fix_switch(props, false).unwrap_or_default() }
             }
         },
         foot: story_controls(props, !look.is_phone),
@@ -260,7 +258,7 @@ fn strip_words(page: &StateProps) -> Html {
 }
 
 /// The switch of the fix that the story offers. The workbench and a task have their own.
-fn fix_switch(StateProps { state, to }: &StateProps, is_calm: bool) -> Html {
+fn fix_switch(StateProps { state, to }: &StateProps, is_calm: bool) -> Option<Html> {
     let offered = if is_calm { state.taught_defence() } else { state.offered_defence() };
     let offered = offered.filter(|_| !state.workbench.is_open() && state.story.level().is_none());
     let switch = |index, defence: &Defence| {
@@ -275,7 +273,7 @@ fn fix_switch(StateProps { state, to }: &StateProps, is_calm: bool) -> Html {
         let is_on = state.edits().contains(&defence.edit.text);
         toggle_with_subtitle(&defence.title, &how.unwrap_or_default(), is_on, onclick)
     };
-    offered.map(|(index, defence)| switch(index, defence)).unwrap_or_default()
+    offered.map(|(index, defence)| switch(index, defence))
 }
 
 /// Lists the problems with the opened link until the learner dismisses them.
