@@ -127,6 +127,15 @@ test("a wrong answer says Not quite, and stands beside the right one", page(asyn
   assert.match(await words(tab).innerText(), /^Not quite.*your answer.*right answer/s);
 }));
 
+test("the first lesson's explanation of each answer fits without scrolling", page(async ({ open }) => {
+  for (const answer of [0, 1, 2]) {
+    const tab = await openToday(open, "#/lesson/lease-expiration?part=question.1", SMALL_PHONE);
+    await tab.locator("button.answer").nth(answer).tap();
+    await reaches(tab, "answer.1");
+    assert.ok(await words(tab).evaluate((box) => box.scrollHeight <= box.clientHeight + 1), `answer ${answer + 1}`);
+  }
+}));
+
 for (const explores of [false, true]) {
   test(`a link to the workbench leaves a phone's picture in sight, ${explores ? "with" : "without"} Explore`, page(async ({ open }) => {
     const tab = await openToday(open, "#/lesson/lease-expiration?workbench=1", { ...SMALL_PHONE, explores });
