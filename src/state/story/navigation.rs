@@ -12,8 +12,7 @@ use lockscope_narrate::{Headline, moment};
 use super::script::{Content, Slide, variant_index};
 use super::{Fit, Pace, Stride};
 use crate::action::StoryAction;
-use crate::stage::Playhead;
-use crate::stage::View;
+use crate::stage::{Playhead, View};
 use crate::{State, own_edits};
 
 impl State {
