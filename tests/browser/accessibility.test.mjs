@@ -7,7 +7,7 @@ import { PHONE, button, dialog, sideways, step, verdict } from "./lesson_page.mj
 import { ALL_CASES, focusIs, go, page, sample, shot } from "./lib.mjs";
 import { drawn } from "./rest.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, main, nextSlide, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
-import { addEdits, openHelp, showEveryMessage, showTools, tool, workbench } from "./workbench.mjs";
+import { addEdits, explore, openHelp, showEveryMessage, showTools, tool, workbench } from "./workbench.mjs";
 
 /** These lessons and this case have the kinds of markup that the others repeat. The race and the debate have tests of their own. */
 const OTHERS = ALL_CASES
@@ -160,6 +160,7 @@ const CHECKS = {
 
   async "every dialog and popover of the story"(visit) {
     const debate = await visit("#/lesson/redlock-debate?part=point.1");
+    await explore(debate);
     for (const name of ["Share", /All parts$/, /^All claims/, /where this comes from$/]) await checkOverlay(debate, button(debate, name));
     await checkOverlay(debate, verdict(debate).getByRole("button"));
     const search = await visit(at("every-pause", "fencing-tokens"));

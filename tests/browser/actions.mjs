@@ -593,7 +593,7 @@ const IN_THE_STORY = [
 
   ["a class votes", "break-it?edition=2&part=question.1", async (device) => {
     const { tab } = device;
-    await device.press(button(tab, "Present"));
+    for (const name of ["Explore", "Present"]) await device.press(button(tab, name));
     await device.type(tab.getByRole("textbox", { name: /^Hands/ }).first(), "12");
     await device.press(main(tab));
     await reaches(tab, "answer.1");
@@ -637,7 +637,7 @@ const IN_THE_STORY = [
     await unfold(device, "A hint");
     await device.press(button(tab, "Show a solution"));
     await tab.locator(".task-goal").getByText(/does not count as your own/).waitFor();
-    await device.press(button(tab, "Previous part"));
+    await device.press(button(tab, "Previous part").or(button(tab, "Back to the story")));
     await device.press(button(words(tab), "Harder exercise"));
     await tab.getByRole("heading", { name: "Harder exercise" }).waitFor();
   }],
