@@ -341,6 +341,7 @@ fn kinds_for(verdict: &str) -> &'static [OutcomeKind] {
         | "Deadlock"
         | "No progress"
         | "Write never applied"
+        | "Cannot tell"
         | "All clients are down" => &[Stuck],
         "Harmless" => &[Lucky],
         "Near miss" => &[Lucky, Caught],
@@ -358,9 +359,9 @@ fn the_band_agrees_with_the_verdict() {
         // The verdict says what happened. The band also says whether it took luck.
         let has_failover =
             run.record.events.iter().any(|event| matches!(event.note(), Some(Testimony::Lead(_))));
-        let differs_by_luck = match verdict.as_str() {
-            "Harmless." | "Near miss." => kind == OutcomeKind::Safe && storage_checks_reads(&run),
-            "Safe." | "Safe so far." => kind == OutcomeKind::Lucky && has_failover,
+        let differs_by_luck = match verdict.trim_end_matches('.').trim_end_matches(" so far") {
+            "Harmless" | "Near miss" => kind == OutcomeKind::Safe && storage_checks_reads(&run),
+            "Safe" => kind == OutcomeKind::Lucky && has_failover,
             _ => false,
         };
         assert!(
