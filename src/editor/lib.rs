@@ -27,4 +27,3 @@ pub use note::{Dialect, Mend, Note, notes, remarks};
 pub use pasted_file::Comparison;
 pub use rewrite::rewritten;
 pub use tokens::{mentions, replace_word};
-pub use warning::compares_number_with_string;

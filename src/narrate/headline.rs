@@ -8,7 +8,8 @@ use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
 
 use super::account::{Severity, Tone};
 use super::articles::sentence_case;
-use super::cause::LossKind;
+use super::cause::{Cause, LossKind};
+use super::evidence::Evidence;
 use super::format::{and, count, quoted, span, times};
 use super::headline_clauses::{VERSION_RULE, in_total};
 use super::narrator::Narrator;
@@ -16,9 +17,23 @@ use super::result::{Ending, Headline, result, result_at};
 use super::values::named_rule;
 
 /// The verdict in words. Harm takes priority, then near misses, then prevented harm.
+///
+/// It simulates the run again without each fault, so a run with many faults takes longer.
 pub fn headline(run: &Run) -> Headline {
+    let narrator = Narrator::of(run);
+    headline_with(run, &narrator.cause(narrator.ending()))
+}
+
+/// The verdict on a whole run, with its evidence.
+pub fn explained(run: &Run) -> (Headline, Evidence) {
+    let narrator = Narrator::of(run);
+    let cause = narrator.cause(narrator.ending());
+    (headline_with(run, &cause), narrator.evidence(&cause))
+}
+
+fn headline_with(run: &Run, cause: &Cause) -> Headline {
     let (narrator, result) = (Narrator::of(run), result(run));
-    let mut rest = narrator.explanation() + &narrator.ended_early().unwrap_or_default();
+    let mut rest = narrator.explanation(cause) + &narrator.ended_early().unwrap_or_default();
     if run.judgement.verdict.invariant_judged == Some(0) {
         let began = |e: &Event<Testimony>| matches!(e.note(), Some(Testimony::Begin(_)));
         let why = if run.record.events.iter().any(began) {
@@ -34,11 +49,31 @@ pub fn headline(run: &Run) -> Headline {
     Headline { rest: rest.trim_start().into(), ..result }
 }
 
-/// The interim verdict on the events up to `last`, judged at `now`. The text omits later events and
-/// the end of the run.
-pub fn headline_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Headline {
-    let rest = Narrator::at(run, judged, last, now).explanation();
-    Headline { rest, ..result_at(run, judged, last, now) }
+/// The interim verdict on the events up to `last`, judged at `now`, with its evidence. Both omit
+/// later events and the end of the run.
+pub fn explained_at(
+    run: &Run,
+    judged: &Judgement,
+    last: EventId,
+    now: Micros,
+) -> (Headline, Evidence) {
+    let narrator = Narrator::at(run, judged, last, now);
+    let cause = narrator.cause(narrator.ending());
+    let rest = narrator.explanation(&cause);
+    (Headline { rest, ..result_at(run, judged, last, now) }, narrator.evidence(&cause))
+}
+
+/// For a run that is judged by other goals than the verdict: how a lock was lost or what keeps the
+/// clients from finishing, and the evidence. `is_harm` says that the verdict's harm is what matters.
+pub fn explained_for_goal(run: &Run, is_harm: bool) -> (Vec<String>, Evidence) {
+    let narrator = Narrator::of(run);
+    if !is_harm {
+        let cause = Cause { until: narrator.last(), ..Cause::default() };
+        return (narrator.why_unfinished(), narrator.evidence_for(&cause, &run.cut_off, true));
+    }
+    let cause = narrator.cause_without_faults(narrator.ending());
+    let said = narrator.cause_in_words(&cause).map(|words| sentence_case(run.names(), &words));
+    (Vec::from_iter(said), narrator.evidence_for(&cause, &[], true))
 }
 
 const UNHARMED: &str = "The data was not harmed.";
@@ -50,7 +85,7 @@ fn paragraph(sentences: &[Option<String>]) -> String {
 
 impl Narrator<'_> {
     /// Explains the result, causes first.
-    fn explanation(&self) -> String {
+    fn explanation(&self, cause: &Cause) -> String {
         let unharmed = || Some(UNHARMED.to_string());
         let ending = self.ending();
         let what = match ending {
@@ -85,14 +120,12 @@ impl Narrator<'_> {
             Ending::NearMiss => self.near_miss(&self.judged.verdict),
             _ => self.calm(&self.judged.verdict),
         };
-        let cause = self.cause(ending);
         let is_removal = cause.losses.iter().any(|loss| matches!(loss.kind, LossKind::Removed(_)));
         let said = [
-            self.cause_in_words(&cause),
+            self.cause_in_words(cause),
             self.stranger().filter(|_| !is_removal),
             self.overlap(),
-            self.worked_without_lock(),
-            self.misuse(&cause),
+            self.worked_without_lock().filter(|_| ending == Ending::NearMiss),
             Some(what),
             self.broken_rule(),
             self.ran_in_vain(),

@@ -1,8 +1,8 @@
 //! Sentences that the headline adds: counts, the client's knowledge, and orphaned locks.
 
 use lockscope_core::judge::{
-    Ask, BeliefEnd, Grant, Interval, IntervalKind, Mode, Orphaned, Rejection, SectionEnd,
-    Testimony, TruthEnd, Unmet,
+    BeliefEnd, Interval, IntervalKind, Mode, Orphaned, Rejection, SectionEnd, Testimony, TruthEnd,
+    Unmet,
 };
 use lockscope_core::run::Run;
 use lockscope_core::run::event::is_overwrite;
@@ -38,13 +38,7 @@ impl Narrator<'_> {
         });
         let wrongful = all.clone().find(|(id, grant, ..)| self.believes(*grant, *id));
         let (id, _, by, holder) = wrongful.or_else(|| all.next())?;
-        let with = self.with(self.line_behind(id, by));
-        Some(format!(
-            "{} {} {} lock{with}.",
-            self.name(by),
-            removed(self.run, id),
-            self.whose(holder)
-        ))
+        Some(format!("{} {} {} lock.", self.name(by), removed(self.run, id), self.whose(holder)))
     }
 
     /// A grant that a client assumed by its own rule, and acted on or had beside the true holder.
@@ -123,14 +117,13 @@ impl Narrator<'_> {
             return None;
         }
         let noun = self.run.names().wording.lock;
-        let (service, total) = (self.service(), self.judged.verdict.orphan_us);
+        let total = self.judged.verdict.orphan_us;
         let lock = self.lock(most.lock);
         let [one] = &orphaned[..] else {
             let total = span(Micros(total));
             return Some(format!(
-                "{service} left {noun}s assigned but unused for {total} in total. {} {noun} went \
-                 unused the longest.",
-                self.whose(most.client)
+                "A {noun} stayed assigned but unused for {total} in total, the longest with {}.",
+                self.name(most.client)
             ));
         };
         let (who, how) = (self.name(one.client), self.why_in_vain(one));
@@ -171,16 +164,6 @@ impl Narrator<'_> {
             }
             _ => "no longer thought it was the holder",
         }
-    }
-
-    /// Whether a grant's client has sent a release while that grant lasted. `unlocked` sends none.
-    pub fn has_asked_to_release(&self, grant: Grant) -> bool {
-        let Some(truth) = self.interval(IntervalKind::Truth, grant) else { return false };
-        let meanwhile =
-            self.events.iter().skip(grant.0.0 as usize).take_while(|event| event.at <= truth.to);
-        let mut notes =
-            meanwhile.filter(|event| event.node == truth.client).filter_map(|event| event.note());
-        notes.any(|note| matches!(note, Testimony::Ask { lock, ask: Ask::Release, .. } if *lock == truth.lock))
     }
 
     /// The largest number of clients with conflicting beliefs at one time.

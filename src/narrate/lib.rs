@@ -12,6 +12,7 @@ mod checks;
 mod comparison;
 mod csv;
 mod edit;
+mod evidence;
 mod exhaustive;
 pub mod facts;
 mod findings;
@@ -54,20 +55,18 @@ mod work;
 
 pub use account::Tone;
 pub use articles::with_article;
-pub use cause::{
-    Explanation, Loss, LossKind, Quotation, losses_behind, missed_release, program_line,
-    quotations, request_behind, why_unfinished,
-};
+pub use cause::{Loss, LossKind};
 pub use comparison::{differing, divergence};
 pub use csv::csv_field;
 pub use edit::{edit_sentence, edit_text};
+pub use evidence::{Evidence, EvidenceRow, program_line, request_behind};
 pub use exhaustive::{bounds, without_pause};
 pub use findings::{findings, lost_counter};
 pub use format::{
     amount, carried, change, figure, isolated, moment, named_token, ordinal, span, stopped, tally,
 };
 pub use harm::Harm;
-pub use headline::{headline, headline_at};
+pub use headline::{explained, explained_at, explained_for_goal, headline};
 pub use headline_clauses::{VERSION_RULE, removed};
 pub use holders::{holders, only_holder};
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, line_of, node_report};

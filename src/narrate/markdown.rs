@@ -5,9 +5,9 @@ use std::fmt::Write as _;
 use lockscope_core::run::Run;
 
 use super::format::one_line;
-use super::headline::headline;
+use super::headline::explained;
 use super::mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
-use super::terminal_log::{event_table, listed_counts, notes, quoted_lines};
+use super::terminal_log::{event_table, listed_counts, notes};
 
 /// The Markdown report: edits, verdict, diagram and log.
 pub fn markdown(run: &Run) -> String {
@@ -25,12 +25,11 @@ pub fn markdown(run: &Run) -> String {
             let _ = writeln!(text, "- `{edit}`");
         }
     }
-    let headline = headline(run);
+    let (headline, evidence) = explained(run);
     let rest = prose(&headline.rest);
     let _ = write!(text, "\n**{}** {rest}\n\n", headline.word);
-    let quoted = quoted_lines(run);
-    if !quoted.is_empty() {
-        text += &(fenced("text", &quoted) + "\n");
+    if !evidence.rows.is_empty() {
+        text += &(fenced("text", &evidence.text()) + "\n");
     }
     text += "| count | value | meaning |\n|---|--:|---|\n";
     for count in listed_counts(run) {

@@ -20,13 +20,13 @@ impl Narrator<'_> {
             _ if ending == Ending::NoHolder(how) => format!("{who} failed to get the lock"),
             Stall::Deadlocked => match self.deadlock() {
                 Some(cycle) => cycle,
-                None => format!("{who} could not go on, and no work got done"),
+                None => format!("{who} could not go on"),
             },
-            Stall::InVain => format!("{who} kept retrying, and no work got done"),
+            Stall::InVain => format!("{who} kept looping without getting any further"),
             Stall::Retired => {
                 format!("{who} stopped leading for good, and no other client does the work")
             }
-            Stall::Outage | Stall::Waits => format!("{who} could not go on, and no work got done"),
+            Stall::Outage | Stall::Waits => format!("{who} could not go on"),
             Stall::Victim => {
                 format!(
                     "{} ended a deadlock with a rollback, and {who} never tried again",
@@ -57,7 +57,7 @@ impl Narrator<'_> {
                 if self.run.names().single_try(one).is_some()
                     && self.judged.blockers.is_empty() =>
             {
-                format!("{who} kept retrying, and no work got done")
+                format!("{who} kept looping without getting any further")
             }
             [] => return None,
             [_] => format!("{who} is deadlocked waiting for itself"),
@@ -66,7 +66,7 @@ impl Narrator<'_> {
     }
 
     /// The clients whose wait explains a result. For missed work, those that have the job come first.
-    pub(super) fn blocked_clients(&self, ending: Ending) -> Vec<ProcId> {
+    pub(crate) fn blocked_clients(&self, ending: Ending) -> Vec<ProcId> {
         let Some((job, _)) = self.first_missed().filter(|_| ending == Ending::Missed) else {
             return self.stalled_clients();
         };
@@ -91,7 +91,7 @@ impl Narrator<'_> {
     }
 
     pub fn why_waiting(&self, clients: &[ProcId]) -> Option<String> {
-        let chain = Vec::from_iter(self.chain_of_waits(clients).into_iter().map(|step| step.words));
+        let chain = self.chain_of_waits(clients);
         (!chain.is_empty()).then(|| chain.join(" "))
     }
 
@@ -113,7 +113,7 @@ impl Narrator<'_> {
             true => format!("{who} still holds {lock}, but has stopped working."),
             false => format!("{who} holds {lock}, but does not know it."),
         };
-        let why = self.why_still_held(held.client).filter(|why| !why.is_empty());
+        let why = self.why_still_held(held.client);
         Some(why.into_iter().fold(state, |state, why| state + " " + &why))
     }
 }

@@ -7,9 +7,8 @@ use lockscope_core::judge::{Interval, IntervalKind};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, What, sort};
 
-use super::cause::{Quotation, quotations};
-use super::format::{fits_two_decimals, moment, moment_with, one_line};
-use super::headline::headline;
+use super::format::{fits_two_decimals, moment_with, one_line};
+use super::headline::explained;
 use super::narrator::Narrator;
 use super::sentence::{is_logged, sentence};
 use super::typed_commands::typed_commands;
@@ -56,21 +55,15 @@ const GRANTS_AT_EACH_END: usize = 10;
 fn written(run: &Run, lines: Vec<LogLine>, grants: Vec<Vec<String>>, note: &str) -> String {
     let rows: Vec<Vec<String>> = lines.into_iter().map(|line| line.row).collect();
     let mut text = table(&rows, &[Align::Right, Align::Left, Align::Left], "");
-    let headline = headline(run);
+    let (headline, evidence) = explained(run);
     let _ = write!(text, "\n{} {}\n", headline.word, headline.rest);
-    section(&mut text, "It rests on", &quoted_lines(run));
+    section(&mut text, "Executed lines", &evidence.text());
     section(&mut text, "Verdict", &verdict_table(run));
     section(&mut text, "Holders", &table(&grants, &[Align::Left; 5], "  "));
     for note in notes(run) {
         let _ = write!(text, "\nNote: {note}\n");
     }
     text + note
-}
-
-/// The lines that the verdict rests on, as an indented table.
-pub(super) fn quoted_lines(run: &Run) -> String {
-    let row = |line: Quotation| vec![line.at.map(moment).unwrap_or_default(), line.words];
-    table(&Vec::from_iter(quotations(run).into_iter().map(row)), &[Align::Right, Align::Left], "  ")
 }
 
 /// Folds each stretch that repeats earlier lines, ignoring numbers, into one line.
@@ -238,13 +231,13 @@ fn section(text: &mut String, title: &str, body: &str) {
 }
 
 #[derive(Clone, Copy)]
-enum Align {
+pub(super) enum Align {
     Left,
     Right,
 }
 
 /// Formats columns two spaces apart, without trailing padding.
-fn table(rows: &[Vec<String>], aligns: &[Align], indent: &str) -> String {
+pub(super) fn table(rows: &[Vec<String>], aligns: &[Align], indent: &str) -> String {
     let width = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.get(column));
         cells.map(|cell| cell.chars().count()).max().unwrap_or(0)

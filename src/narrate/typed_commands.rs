@@ -15,7 +15,7 @@ use super::narrator::Narrator;
 const CALLS: [&str; 4] = ["create", "getChildren", "exists", "delete"];
 
 /// The first word of a program line, if the line is a raw server command.
-fn command_of(line: &str) -> Option<&str> {
+pub(super) fn command_of(line: &str) -> Option<&str> {
     let word = line.split_whitespace().next()?;
     (word.starts_with(char::is_uppercase) || CALLS.contains(&word)).then_some(word)
 }

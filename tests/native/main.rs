@@ -112,6 +112,7 @@ mod narrate {
     mod claims;
     mod durations;
     mod equivalent_programs;
+    mod evidence;
     mod exports;
     mod headline;
     mod incidents;

@@ -1,6 +1,7 @@
 //! The report on an attempt as JSON. Lines and data sets count from 1, as in its sentences.
 
 use lockscope_adversary::Search;
+use lockscope_narrate::EvidenceRow;
 use lockscope_problem::{Problem, Report, RoleMark, ShownRun, Verdict};
 use serde_json::{Value, json};
 
@@ -21,6 +22,7 @@ pub(super) fn report(problem: &Problem, report: &Report, search: &Search) -> Str
                 "goal": problem.goal[failure.goal],
                 "result": failure.result,
                 "clues": failure.clues,
+                "evidence": Vec::from_iter(failure.evidence.rows.iter().map(evidence_row)),
             }),
         ),
         Verdict::Passed(pass) => (
@@ -60,4 +62,9 @@ fn run(problem: &Problem, run: &ShownRun) -> Value {
         "edits": run.edits,
         "marks": Vec::from_iter(run.marks.iter().map(mark)),
     })
+}
+
+fn evidence_row(row: &EvidenceRow) -> Value {
+    let line = row.line.map(|line| line.index + 1);
+    json!({ "at_us": row.at.0, "who": row.who, "line": line, "code": row.code, "what": row.what })
 }

@@ -57,6 +57,7 @@ pub(super) fn report(problem: &Problem, programs: &[String], report: &Report) ->
             lines.extend([failure.run.data.clone(), failure.run.attack.clone()]);
             lines.extend(failure.clues.iter().chain([&failure.result]).cloned());
             section("Missed goal", [&problem.goal[failure.goal]])
+                + &section("Executed lines", failure.evidence.text().lines().map(|row| &row[2..]))
                 + &listings(problem, programs, &failure.run.marks)
         }
         Verdict::Passed(pass) => {

@@ -169,8 +169,7 @@ impl Run {
         world
     }
 
-    /// Each call, `work`, `sleep` and `stop` that the clients executed, in order. The first call of
-    /// this function replays the run.
+    /// The instructions that the clients executed, in order. The first call replays the run.
     pub fn turns(&self) -> &[Turn] {
         self.turns.get_or_init(|| self.compiled.world().replay_turns())
     }

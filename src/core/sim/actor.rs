@@ -13,6 +13,7 @@ use super::queue::Due;
 use super::record::{Causes, Sink, What};
 use super::rng::{Purpose, keyed};
 use super::time::{ClockKind, Clocks, Local, Micros};
+use super::turns::Return;
 
 /// Whether a call is over at once or waits.
 #[derive(Clone, PartialEq, Debug)]
@@ -108,6 +109,8 @@ pub struct Cx<'a, D: Domain> {
     pub(super) me: ProcId,
     pub(super) causes: Causes,
     pub(super) handling: Option<MsgId>,
+    /// The first event of this callback since it last ended a call.
+    pub(super) first: EventId,
 }
 
 impl<D: Domain> Cx<'_, D> {
@@ -206,6 +209,16 @@ impl<D: Domain> Cx<'_, D> {
         if matches!(now.state, TaskState::Waiting(_)) {
             now.state = TaskState::Ready;
             now.outcome = outcome;
+            self.log_return(task, outcome);
+        }
+    }
+
+    pub(super) fn log_return(&mut self, task: usize, outcome: Outcome) {
+        let (at, next) = (self.kernel.now, self.next_event());
+        if let Some(turn) = self.kernel.turn_log.as_mut().and_then(|log| log.latest(self.me, task))
+        {
+            let events = std::mem::replace(&mut self.first, next)..next;
+            turn.returned = Some(Return { at, events, outcome, reply: self.handling });
         }
     }
 
@@ -285,6 +298,9 @@ impl<D: Domain> Cx<'_, D> {
     /// Sets a local of this process.
     pub fn set_local(&mut self, place: usize, value: i64) {
         self.kernel.procs[usize::from(self.me.0)].locals[place] = value;
+        if let Some(log) = &mut self.kernel.turn_log {
+            log.stored.push((place, value));
+        }
     }
 
     /// The state of the observer that sees all processes. Like [`Cx::now`], it is only for notes.

@@ -51,10 +51,10 @@ impl<D: Domain> World<D> {
                 let (task, pc) = (task as u16, pc as u16);
                 return self.limit(p, Limit::Arithmetic { error, task, pc }, sink);
             }
-            let first = EventId(self.kernel.next_event);
+            let is_logged = self.kernel.turn_log.is_some() && self.begin_turn(p, task, pc);
             causes = self.execute(p, task, lines, causes, sink);
-            if self.kernel.turn_log.is_some() {
-                self.log_turn(p, task, pc, first);
+            if is_logged {
+                self.end_turn(p, task, &line.instr);
             }
             let proc = &mut self.kernel.procs[usize::from(p.0)];
             proc.tasks[task].last = causes.iter().next();
@@ -65,25 +65,60 @@ impl<D: Domain> World<D> {
         self.limit(p, Limit::Steps, sink);
     }
 
-    /// Adds the instruction at `pc`, which was just executed, to the turn log. `first` is the id of
-    /// the first event that it caused, if it caused any.
+    /// Adds the instruction at `pc` to the turn log, unless nobody wrote it or it does nothing.
     #[cold]
-    fn log_turn(&mut self, client: ProcId, task: usize, pc: Pc, first: EventId) {
+    fn begin_turn(&mut self, client: ProcId, task: usize, pc: Pc) -> bool {
         let kernel = &mut self.kernel;
         let planned = &kernel.plan.procs[usize::from(client.0)].tasks[task];
-        let waiting = match kernel.procs[usize::from(client.0)].tasks[task].state {
-            TaskState::Waiting(waiting) => Some(waiting),
+        let (proc, line) = (&kernel.procs[usize::from(client.0)], &planned.lines[pc]);
+        let jumps = match &line.instr {
+            Instr::Nop | Instr::Again(_) | Instr::Repeat { .. } => return false,
+            Instr::Let(..) if line.text.is_empty() => return false,
+            Instr::If(expr, _) => Some(expr.eval(&proc.locals) != 0),
+            Instr::OnOutcome(outcome, negated, _) => {
+                Some((proc.tasks[task].outcome == *outcome) != *negated)
+            }
             _ => None,
         };
-        if let (Some(log), Some((written_in, index))) =
+        let (Some(log), Some((written_in, index))) =
             (&mut kernel.turn_log, planned.written_line(task, pc))
-        {
-            let line = ProgramLine { client, task, written_in, index };
-            let events = first..EventId(kernel.next_event);
-            log.add(
-                &planned.lines[pc].instr,
-                Turn { line, at: kernel.now, events, waiting, test: None },
-            );
+        else {
+            return false;
+        };
+        // A library may store a result just after it has ended the call.
+        if !log.stored.is_empty() {
+            log.latest(client, task);
+        }
+        log.begin(Turn {
+            line: ProgramLine { client, task, written_in, index },
+            pc,
+            at: kernel.now,
+            events: EventId(kernel.next_event)..EventId(kernel.next_event),
+            waiting: None,
+            returned: None,
+            values: Vec::new(),
+            branch: jumps.zip(line.jumps_if).map(|(jumps, is_true)| jumps == is_true),
+        });
+        true
+    }
+
+    /// Completes the turn of the instruction that was just executed.
+    #[cold]
+    fn end_turn(&mut self, client: ProcId, task: usize, instr: &Instr<D::Op>) {
+        let kernel = &mut self.kernel;
+        let proc = &kernel.procs[usize::from(client.0)];
+        let Some(turn) = kernel.turn_log.as_mut().and_then(|log| log.latest(client, task)) else {
+            return;
+        };
+        turn.events.end = EventId(kernel.next_event);
+        if let TaskState::Waiting(waiting) = proc.tasks[task].state {
+            turn.waiting = Some(waiting);
+        }
+        let mut log = |place| turn.values.push((place, proc.locals[place]));
+        match instr {
+            Instr::Let(place, _) | Instr::Random(place) => log(*place),
+            Instr::If(condition, _) => condition.places(&mut log),
+            _ => {}
         }
     }
 
@@ -172,8 +207,12 @@ impl<D: Domain> World<D> {
         sink: &mut dyn Sink<D>,
     ) -> Causes {
         let mut flow = Flow::Done(Outcome::Ok);
-        let causes =
-            self.with_actor(p, causes, sink, |actor, cx| flow = actor.on_call(cx, task, op));
+        let causes = self.with_actor(p, causes, sink, |actor, cx| {
+            flow = actor.on_call(cx, task, op);
+            if let Flow::Done(outcome) = flow {
+                cx.log_return(task, outcome);
+            }
+        });
         let now = &mut self.kernel.procs[usize::from(p.0)].tasks[task];
         match flow {
             Flow::Done(outcome) => now.outcome = outcome,

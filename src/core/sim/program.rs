@@ -124,7 +124,7 @@ impl<Op> Instr<Op> {
 /// An instruction with its written line. One written line can become several instructions.
 #[derive(Clone, Debug)]
 pub struct Line<Op> {
-    /// As written in the scenario.
+    /// As written in the scenario. It is empty for the instructions that set the inputs.
     pub text: String,
     /// The parsed instruction.
     pub instr: Instr<Op>,
@@ -132,6 +132,8 @@ pub struct Line<Op> {
     pub source: usize,
     /// The values that a call sends.
     pub operands: Vec<Expr>,
+    /// For a branch outside a given step, the truth of the written condition if this jump decides it.
+    pub jumps_if: Option<bool>,
 }
 
 impl<Op> Line<Op> {

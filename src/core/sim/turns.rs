@@ -1,11 +1,11 @@
-//! A log of the program lines that clients executed, so that a verdict can cite the line that
-//! caused an event. A normal run does not record it. It is built on demand by replaying the run.
+//! A log of the instructions that clients executed, and of what each program saw. It is a verdict's
+//! evidence. A normal run does not record it. It is built on demand by replaying the run.
 
 use std::ops::Range;
 
-use super::domain::{EventId, ProcId};
+use super::domain::{EventId, MsgId, ProcId};
 use super::process::Waiting;
-use super::program::Instr;
+use super::program::{Outcome, Pc};
 use super::time::Micros;
 
 /// A source line of a client's program, and the task that executed it.
@@ -21,51 +21,72 @@ pub struct ProgramLine {
     pub index: usize,
 }
 
-/// One execution of a call, a `work`, a `sleep` or a `stop`.
+/// One execution of an instruction. A written line can consist of several.
 #[derive(Clone, Debug)]
 pub struct Turn {
     /// The line that was executed.
     pub line: ProgramLine,
+    /// The index of the instruction in its task.
+    pub pc: Pc,
     /// When the execution began.
     pub at: Micros,
     /// The events that it caused immediately. A client library may cause more while the call waits.
     pub events: Range<EventId>,
     /// What the call waited for, if it blocked.
     pub waiting: Option<Waiting>,
-    /// The last `if`, `until` or `break` that the task executed since its previous turn.
-    pub test: Option<ProgramLine>,
+    /// How the call ended, if it did.
+    pub returned: Option<Return>,
+    /// The locals that it set, or that a branch tested, each with its value.
+    pub values: Vec<(usize, i64)>,
+    /// For a branch, the truth of the written condition if no later part of it is evaluated.
+    pub branch: Option<bool>,
+}
+
+/// The end of a call, as its program saw it.
+#[derive(Clone, Debug)]
+pub struct Return {
+    /// When the program could go on.
+    pub at: Micros,
+    /// The events in which the client's library ended the call.
+    pub events: Range<EventId>,
+    /// What `if ok` and its like test next.
+    pub outcome: Outcome,
+    /// The message that ended the call, if one did.
+    pub reply: Option<MsgId>,
 }
 
 #[derive(Clone, Default, Debug)]
 pub(super) struct TurnLog {
     pub turns: Vec<Turn>,
-    test: Option<ProgramLine>,
-}
-
-impl Turn {
-    /// Whether the turn neither caused an event nor waited.
-    fn is_silent(&self) -> bool {
-        self.events.is_empty() && self.waiting.is_none()
-    }
+    /// What the running handler has stored. It does not say for which task until it ends the call.
+    pub stored: Vec<(usize, i64)>,
 }
 
 impl TurnLog {
-    /// Logs a call, `work`, `sleep` or `stop`. A branch is only remembered, and becomes the `test`
-    /// of the next turn if that belongs to the same task. Other instructions are ignored.
-    pub fn add<Op>(&mut self, instr: &Instr<Op>, mut turn: Turn) {
-        let line = turn.line;
-        match instr {
-            Instr::If(..) | Instr::OnOutcome(..) | Instr::Break { .. } => self.test = Some(line),
-            Instr::Call(_) | Instr::Work(_) | Instr::Sleep(_) | Instr::Stop(_) => {
-                let is_own =
-                    |test: &ProgramLine| (test.client, test.task) == (line.client, line.task);
-                turn.test = self.test.take().filter(is_own);
-                // Keep only the last of consecutive silent turns, or a loop of them could make the
-                // log far longer than the list of events.
-                self.turns.pop_if(|last| last.is_silent() && turn.is_silent());
-                self.turns.push(turn);
-            }
-            _ => {}
+    /// Adds a turn. Of a loop that neither waits nor causes an event only the last round stays, or
+    /// the log could grow far longer than the list of events.
+    pub fn begin(&mut self, turn: Turn) {
+        let is_silent = |own: &&Turn| {
+            (own.line.client, own.line.task) == (turn.line.client, turn.line.task)
+                && own.events.start == turn.events.start
+                && own.waiting.is_none()
+        };
+        let mut round =
+            self.turns.iter().rev().take_while(is_silent).take_while(|own| own.pc >= turn.pc);
+        if let Some(back) = round.position(|own| own.pc == turn.pc) {
+            self.turns.truncate(self.turns.len() - back - 1);
         }
+        self.turns.push(turn);
+    }
+
+    /// The latest turn of a task, which gets the values that have been stored since.
+    pub fn latest(&mut self, client: ProcId, task: usize) -> Option<&mut Turn> {
+        let stored = std::mem::take(&mut self.stored);
+        let turn = self
+            .turns
+            .iter_mut()
+            .rfind(|own| (own.line.client, own.line.task) == (client, task))?;
+        turn.values.extend(stored);
+        Some(turn)
     }
 }

@@ -351,7 +351,8 @@ impl<D: Domain> World<D> {
         sink: &mut dyn Sink<D>,
         act: impl FnOnce(&mut Box<dyn Actor<D>>, &mut Cx<'_, D>),
     ) -> Causes {
-        let mut cx = Cx { kernel: &mut self.kernel, sink, me: p, causes, handling: None };
+        let first = EventId(self.kernel.next_event);
+        let mut cx = Cx { kernel: &mut self.kernel, sink, me: p, causes, handling: None, first };
         act(&mut self.actors[usize::from(p.0)], &mut cx);
         cx.causes
     }

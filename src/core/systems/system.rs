@@ -139,10 +139,6 @@ pub trait System: Sync {
     fn script_checks_owner(&self, _statement: &str) -> bool {
         false
     }
-    /// Whether a statement's script takes a reply of 0 or 1 for false or true.
-    fn script_tests_a_number(&self, _statement: &str) -> bool {
-        false
-    }
 
     /// Typical uses. The schema lists them, and the tests run, narrate and draw each one.
     fn examples(&self) -> &'static [Example] {

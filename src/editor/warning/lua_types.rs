@@ -5,7 +5,7 @@ use crate::tokens::tokens;
 const OPERATORS: [&str; 7] = ["+", "-", "*", "/", "%", ".", ".."];
 
 /// Whether a script has an `==` or `~=` between a plain number and a plain string.
-pub fn compares_number_with_string(script: &str) -> bool {
+pub(super) fn compares_number_with_string(script: &str) -> bool {
     let script = script.replace("~=", "==").replace('#', " + ");
     let words =
         Vec::from_iter(script.lines().flat_map(|line| line.split("--").take(1).flat_map(tokens)));

@@ -11,7 +11,6 @@ use lockscope_core::sim::{Language, Statement, statements};
 
 use crate::mistake::Mistake;
 use locals::Locals;
-pub use lua_types::compares_number_with_string;
 use sql_types::Columns;
 
 /// At most one for each statement.

@@ -4,7 +4,9 @@ use lockscope_core::judge::{Ask, Grant, Interval, IntervalKind, LockId, Testimon
 use lockscope_core::run::Run;
 use lockscope_core::run::why::is_presumed;
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, Set, What};
+use lockscope_core::systems::AdminCommand;
 
+use crate::facts::{Strike, StrikeKind};
 use crate::narrator::Narrator;
 
 /// The ways in which a grant ends.
@@ -87,6 +89,25 @@ impl Loss {
         None
     }
 
+    /// Whether this fault is itself the way in which the grant ended.
+    pub(super) fn is_due_to(&self, strike: &Strike) -> bool {
+        match (&self.kind, strike.kind) {
+            _ if strike.event > self.event => false,
+            (LossKind::Forgotten(servers), _) => {
+                matches!(strike.what, What::Crash(_))
+                    && servers.contains(&strike.node)
+                    && strike.event > self.grant.0
+            }
+            (LossKind::Failover(node, _), StrikeKind::Admin(AdminCommand::Lead { .. })) => {
+                *node == strike.node
+            }
+            (LossKind::Evicted(_), StrikeKind::Admin(AdminCommand::Evict(lock))) => {
+                lock == self.lock && strike.event > self.grant.0
+            }
+            _ => false,
+        }
+    }
+
     /// By how much the grant has ended before its TTL.
     pub(super) fn early_by(&self, run: &Run) -> Option<Micros> {
         let due = run.record.event(self.renewed).at.plus(self.ttl?);
@@ -95,7 +116,7 @@ impl Loss {
 }
 
 /// The events from `last` back to `first`.
-pub(super) fn between(
+pub(crate) fn between(
     run: &Run,
     first: EventId,
     last: EventId,

@@ -1,8 +1,7 @@
 //! Tells why a client does not go on: `Client B gets 0 of 5 votes. Client A's key refuses it on …`
 
 use lockscope_core::judge::{Ask, EventMeaning, Grant, Interval, Stall, Testimony, WaitFor};
-use lockscope_core::run::Run;
-use lockscope_core::sim::{Event, EventId, MsgId, ProcId, ProgramLine, What};
+use lockscope_core::sim::{Event, EventId, ProcId, What};
 use lockscope_core::systems::Mechanism;
 
 use super::loss::between;
@@ -11,45 +10,34 @@ use super::retention::Retention;
 use super::vote::Vote;
 use crate::account::Process;
 use crate::articles::sentence_case;
-use crate::format::{and, moment, quoted, span, times};
+use crate::format::{and, moment, quoted, span};
 use crate::narrator::Narrator;
 use crate::sentence::sentence;
 
-/// One step of an explanation.
-pub struct Explanation {
-    /// One or more sentences.
-    pub words: String,
-    /// The program line that the text cites, if any.
-    pub line: Option<ProgramLine>,
-}
-
-/// Why the clients of a run have not all finished. Empty if none waits for anything.
-pub fn why_unfinished(run: &Run) -> Vec<Explanation> {
-    let narrator = Narrator::of(run);
-    let is_stalled = run.judgement.stalled.iter().any(|(_, stall)| *stall != Stall::Waits);
-    let Some(waiter) = run.cut_off.first().and_then(|client| narrator.waiter(*client)) else {
-        return Vec::new();
-    };
-    let long_hold = if is_stalled { Vec::new() } else { narrator.long_hold() };
-    if long_hold.is_empty() {
-        narrator.chain_of_waits(&run.cut_off)
-    } else {
-        narrator.explain(&waiter, &long_hold)
-    }
-}
-
-/// Says so if a client's release has left its own key.
-pub fn missed_release(run: &Run, client: ProcId) -> Option<Explanation> {
-    let narrator = Narrator::of(run);
-    let event = narrator.missed_release(client, narrator.last()?)?;
-    let line = narrator.line_behind(event, client);
-    let words = sentence_case(run.names(), &narrator.missed_release_in_words(client, line));
-    Some(Explanation { words, line })
-}
-
 impl<'r> Narrator<'r> {
+    /// Why the clients of a run have not all finished. Empty if none waits for anything.
+    pub(crate) fn why_unfinished(&self) -> Vec<String> {
+        let is_stalled = self.judged.stalled.iter().any(|(_, stall)| *stall != Stall::Waits);
+        let long_hold = if is_stalled { Vec::new() } else { self.long_hold() };
+        match self.run.cut_off.first().and_then(|client| self.waiter(*client)) {
+            Some(_) if long_hold.is_empty() => self.chain_of_waits(&self.run.cut_off),
+            Some(waiter) => self.explain(&waiter, &long_hold),
+            None => Vec::new(),
+        }
+    }
+
+    /// The clients in [`Self::waits`], and the events that created what they wait for.
+    pub(crate) fn involved_in_waits(&self, clients: &[ProcId]) -> (Vec<ProcId>, Vec<EventId>) {
+        let (mut clients_in_chain, mut events) = (Vec::new(), Vec::new());
+        for (waiter, obstacles) in self.waits(clients) {
+            clients_in_chain.extend([waiter.client].into_iter().chain(self.keeper(&obstacles)));
+            events.extend(obstacles.iter().flat_map(|obstacle| self.origins(obstacle)));
+        }
+        (clients_in_chain, events)
+    }
+
     /// What the first of these clients waits for. If that is another client, what this one waits for.
-    pub(super) fn waits(&self, clients: &[ProcId]) -> Vec<(Waiter, Vec<Obstacle<'r>>)> {
+    fn waits(&self, clients: &[ProcId]) -> Vec<(Waiter, Vec<Obstacle<'r>>)> {
         let mut waiters = clients.iter().filter_map(|client| self.waiter(*client));
         let mut next = waiters.find(|waiter| !self.obstacles(waiter).is_empty());
         let mut chain: Vec<(Waiter, _)> = Vec::new();
@@ -67,18 +55,17 @@ impl<'r> Narrator<'r> {
     }
 
     /// Describes [`Self::waits`].
-    pub(crate) fn chain_of_waits(&self, clients: &[ProcId]) -> Vec<Explanation> {
+    pub(crate) fn chain_of_waits(&self, clients: &[ProcId]) -> Vec<String> {
         let waits = self.waits(clients);
         let steps = waits.iter().flat_map(|(waiter, obstacles)| self.explain(waiter, obstacles));
-        let mut chain = Vec::from_iter(steps);
-        // Drop repeated sentences. Two clients in the chain can be blocked by the same grant.
+        // Two clients in the chain can be blocked by the same grant.
         let mut said = Vec::new();
-        chain.retain(|step| {
-            let is_new = !said.contains(&step.words);
-            said.push(step.words.clone());
-            is_new
-        });
-        chain
+        for step in steps {
+            if !said.contains(&step) {
+                said.push(step);
+            }
+        }
+        said
     }
 
     /// The first client in `obstacles` that holds the lock, or that locked or wrote the blocking
@@ -106,222 +93,51 @@ impl<'r> Narrator<'r> {
         }
     }
 
-    /// Explains how `client` got the lock that it holds at the end, and why it still holds it.
+    /// Explains why `client` still holds the lock that it has at the end.
     pub(crate) fn why_still_held(&self, client: ProcId) -> Option<String> {
         let truth =
             self.after(self.last()?).truths(self.run).find(|truth| truth.client == client)?;
-        let steps = self.explain(&self.waiter(client)?, &self.why_held(truth));
-        Some(Vec::from_iter(steps.into_iter().map(|step| step.words)).join(" "))
+        self.retention_in_words(truth.grant, &self.retention(truth)?)
     }
 
-    fn explain(&self, waiter: &Waiter, obstacles: &[Obstacle]) -> Vec<Explanation> {
-        let explained = obstacles.iter().filter_map(|obstacle| {
-            let line = self.line_of_obstacle(waiter, obstacle);
-            let words = self.obstacle_in_words(waiter, obstacle, line)?;
-            Some(Explanation { words: sentence_case(self.run.names(), &words), line })
-        });
-        explained.collect()
+    fn explain(&self, waiter: &Waiter, obstacles: &[Obstacle]) -> Vec<String> {
+        let said = obstacles.iter().filter_map(|obstacle| self.obstacle_in_words(waiter, obstacle));
+        said.map(|words| sentence_case(self.run.names(), &words)).collect()
     }
 
-    /// The program line that caused an obstacle, if a single line did.
-    fn line_of_obstacle(&self, waiter: &Waiter, obstacle: &Obstacle) -> Option<ProgramLine> {
-        let &Waiter { client, last, .. } = waiter;
-        let (client, event) = match *obstacle {
-            Obstacle::Stopped(line)
-            | Obstacle::Test(line)
-            | Obstacle::LoopTest(line)
-            | Obstacle::Failures(line, _) => return Some(line),
-            Obstacle::Vote(ref vote) => {
-                return self.line_behind(vote.request, client).filter(|line| self.is_typed(*line));
-            }
-            Obstacle::SetAgain(event) => (self.run.record.event(event).node, event),
-            Obstacle::LongTurn(turn) | Obstacle::FrozenTime(turn) => return Some(turn.line),
-            Obstacle::NoWatch | Obstacle::EmptyQueue | Obstacle::OwnTurn => {
-                return Some(self.main_turn(client, last)?.line);
-            }
-            Obstacle::Unanswered(request) => (client, self.run.record.sending(request)),
-            Obstacle::VanishedEntry(event) | Obstacle::Refusal(event) => (client, event),
-            Obstacle::Holder(truth) if truth.client == client => {
-                (client, self.refusal_since(truth, waiter)?)
-            }
-            Obstacle::Origin(owner, event) => (owner, event),
-            Obstacle::Livelock(ref holds) => (holds.last()?.client, obstacle.event()?),
-            Obstacle::MissedRelease(event)
-            | Obstacle::RowLock(event)
-            | Obstacle::RowWrite(event)
-            | Obstacle::FailedStatement(event) => (self.client(event)?, event),
-            Obstacle::Retention(grant, Retention::OuterHoldLeft(event)) => {
-                (self.holder(grant)?, event)
-            }
-            Obstacle::Retention(
-                _,
-                Retention::RenewedByOther(renewal)
-                | Retention::RenewedByHolder(renewal)
-                | Retention::TtlRemoved(renewal)
-                | Retention::TtlRaised(renewal),
-            ) => (renewal.by, renewal.event),
-            _ => return None,
-        };
-        self.line_behind(event, client)
-    }
-
-    fn obstacle_in_words(
-        &self,
-        waiter: &Waiter,
-        obstacle: &Obstacle,
-        line: Option<ProgramLine>,
-    ) -> Option<String> {
-        let (who, entry) = (self.name(waiter.client), self.entry());
-        let cited = line.map(|line| self.cite(line));
-        let waits = match &cited {
-            Some(cited) => format!("waits for a notification in {cited}"),
-            None => "waits for a notification".into(),
-        };
+    fn obstacle_in_words(&self, waiter: &Waiter, obstacle: &Obstacle) -> Option<String> {
         Some(match obstacle {
             Obstacle::Row(keeper) => self.blocked_by(waiter.client, *keeper),
             Obstacle::Silence(peer) => self.silence_in_words(waiter, *peer),
-            Obstacle::Unanswered(request) => self.unanswered_in_words(*request, cited),
             Obstacle::SessionExpired(event) => {
                 let (whose, at) = (self.whose(waiter.client), self.time_of(*event));
-                let session = self.run.names().wording.untimed_grant;
+                let (session, entry) = (self.run.names().wording.untimed_grant, self.entry());
                 format!("{whose} {session} expired at {at}, which deleted its {entry}.")
             }
-            Obstacle::VanishedEntry(request) => {
-                let call =
-                    quoted(&self.run.label(self.run.record.event(*request).message()?)?.code);
-                let place =
-                    line.map(|line| format!(" (line {})", line.index + 1)).unwrap_or_default();
-                format!(
-                    "{who} waits on a watch for a {entry} that had already gone when {call}{place} \
-                     arrived, so that watch never fires."
-                )
-            }
-            Obstacle::NoWatch => {
-                format!("{who} {waits}, but has set no watch that can still fire.")
-            }
-            Obstacle::EmptyQueue => format!("{who} {waits}, but no {entry} is left that could go."),
-            Obstacle::OwnTurn => format!("{who}'s {entry} is the lowest, but it still {waits}."),
-            Obstacle::Vote(vote) => self.vote_in_words(waiter, vote, line),
-            Obstacle::Holder(truth) => self.holder_in_words(waiter, truth, cited)?,
+            Obstacle::Vote(vote) => self.vote_in_words(waiter, vote),
+            Obstacle::Holder(truth) => self.holder_in_words(waiter, truth)?,
             Obstacle::LongHold(truth) => {
                 let (lock, holder) = (self.lock(truth.lock), self.name(truth.client));
-                format!(
-                    "{lock} belongs to {holder} from {} until {}.",
-                    span(truth.from),
-                    span(truth.to)
-                )
+                let (from, to) = (span(truth.from), span(truth.to));
+                format!("{lock} belongs to {holder} from {from} until {to}.")
             }
-            Obstacle::UnusedGrants(count) => {
-                let silent = self.silent_servers(waiter);
-                format!(
-                    "{who} has got the lock {}, and has never acted as its holder.{silent}",
-                    times(*count)
-                )
-            }
-            Obstacle::Livelock(holds) => self.livelock_in_words(holds, cited)?,
-            Obstacle::Retention(grant, why) => self.retention_in_words(*grant, why, line)?,
-            Obstacle::MissedRelease(event) => {
-                self.missed_release_in_words(self.client(*event)?, line)
-            }
-            Obstacle::Refusal(event) => {
-                let request = cited.map(|cited| format!(" The request was {cited}."));
-                self.dated_sentence(*event) + &request.unwrap_or_default()
-            }
-            _ => self.step_in_words(obstacle, line?)?,
-        })
-    }
-
-    /// Describes an obstacle whose sentence is about one program line, such as
-    /// `A took the lock at 1 s with “acquire” (line 2).` `None` for the other obstacles.
-    fn step_in_words(&self, obstacle: &Obstacle, line: ProgramLine) -> Option<String> {
-        let (who, cited) = (self.name(line.client), self.cite(line));
-        let did =
-            |what: &str, event| format!("{who} {what} at {} with {cited}.", self.time_of(event));
-        Some(match *obstacle {
-            Obstacle::Origin(_, event) => match self.run.mechanism() {
-                Mechanism::Queue(entry) => did(&format!("created its {entry}"), event),
-                Mechanism::Quorum => did("set its key", event),
-                _ => {
-                    let record = &self.run.record;
-                    let lock =
-                        lockscope_core::run::event::lock(record, event, record.event(event))?;
-                    did(&format!("took {}", self.lock(lock)), event)
-                }
-            },
-            Obstacle::RowLock(event) => did("locked that row", event),
-            Obstacle::RowWrite(event) => did(&self.row_change(event)?, event),
-            Obstacle::FailedStatement(event) => {
-                let result = match self.report(event)?.spec.meaning {
-                    EventMeaning::Conflict => "finds its key taken",
-                    _ => "matches no row",
+            Obstacle::RowWrite(event) => {
+                let change = self.own_event(*event)?;
+                let (row, table) = (change.value?, quoted(change.text.as_deref()?));
+                let did = match change.spec.meaning {
+                    EventMeaning::Insert => format!("inserted row {row} into {table}"),
+                    EventMeaning::Delete => format!("deleted row {row} from {table}"),
+                    _ => format!("wrote row {row} of {table}"),
                 };
-                format!("{} {cited} {result}.", self.whose(line.client))
+                format!("{} {did} at {}.", self.name(change.client?), self.time_of(*event))
             }
-            Obstacle::FrozenTime(begin) => format!(
-                "{} That transaction is still open, so “now()” still gives the time of its start. \
-                 “clock_timestamp()” would give the present time.",
-                did("began a transaction", begin.events.start)
-            ),
-            Obstacle::LongTurn(turn) => {
-                format!("{who} has been at {cited} since {}.", moment(turn.at))
-            }
-            Obstacle::Stopped(_) => format!("{who} ended its program with {cited}."),
-            Obstacle::Test(_) => format!("{who} tested the successful attempt with {cited}."),
-            Obstacle::LoopTest(_) => format!("{cited} has not let {who} leave its loop."),
-            Obstacle::Failures(_, count) => {
-                format!(
-                    "Since then, {} {} has failed {}.",
-                    self.whose(line.client),
-                    self.cite_as_noun(line),
-                    times(count)
-                )
-            }
-            Obstacle::SetAgain(_) => format!("{who} then set the key again with {cited}."),
-            _ => return None,
+            Obstacle::Retention(grant, why) => self.retention_in_words(*grant, why)?,
+            Obstacle::Refusal(event) => self.dated_sentence(*event),
         })
     }
 
-    fn livelock_in_words(&self, holds: &[&Interval], cited: Option<String>) -> Option<String> {
-        let (first, latest) = (holds.first()?, holds.last()?);
-        let (lock, who) = (self.lock(first.lock), self.name(latest.client));
-        let how = cited.map(|cited| format!(" {who} gave it up too early, with {cited}."));
-        Some(format!(
-            "Since {}, {lock} has changed hands {}, and no holder has used it.{}",
-            moment(first.from),
-            times(holds.len()),
-            how.unwrap_or_default()
-        ))
-    }
-
-    pub(super) fn time_of(&self, event: EventId) -> String {
+    fn time_of(&self, event: EventId) -> String {
         moment(self.run.record.event(event).at)
-    }
-
-    /// Describes the row change in an event: `inserted row 1 into “guard”`.
-    pub(super) fn row_change(&self, event: EventId) -> Option<String> {
-        let change = self.report(event)?;
-        let (row, table) = (change.value?, quoted(change.text.as_deref()?));
-        Some(match change.spec.meaning {
-            EventMeaning::Insert => format!("inserted row {row} into {table}"),
-            EventMeaning::Delete => format!("deleted row {row} from {table}"),
-            _ => format!("wrote row {row} of {table}"),
-        })
-    }
-
-    fn unanswered_in_words(&self, request: MsgId, cited: Option<String>) -> String {
-        let message = self.run.record.message(request);
-        let (who, at) = (self.name(message.from), self.time_of(message.sent));
-        let place = cited.map(|cited| format!(" in {cited}")).unwrap_or_default();
-        format!(
-            "{who} still waits{place} for the reply to its {} request of {at}. No timeout has ended \
-             that wait, so {who} has not asked again.",
-            quoted(message.body.name)
-        )
-    }
-
-    fn missed_release_in_words(&self, client: ProcId, line: Option<ProgramLine>) -> String {
-        let (whose, with) = (self.whose(client), self.with(line));
-        format!("{whose} release{with} frees nothing, because it compares with another value.")
     }
 
     /// `At 1.25 s, the database rejects …`
@@ -368,17 +184,12 @@ impl<'r> Narrator<'r> {
 
     /// `At 2 s, B gets 2 of 5 votes, and needs 3.` Further sentences say why the other votes are
     /// missing.
-    fn vote_in_words(&self, waiter: &Waiter, vote: &Vote, line: Option<ProgramLine>) -> String {
+    fn vote_in_words(&self, waiter: &Waiter, vote: &Vote) -> String {
         let (who, Vote { yes, nodes, .. }) = (self.name(waiter.client), vote);
         let at = moment(self.run.record.event(vote.request).at);
-        let result = if vote.is_quorum() {
-            let does = if vote.is_given_back { "gives them back" } else { "does not go on" };
-            format!(" in {}, which is a quorum, and still {does}", span(vote.took))
-        } else {
-            format!(", and needs {}", nodes / 2 + 1)
-        };
+        let needs = nodes / 2 + 1;
         let mut said =
-            vec![format!("At {at}, {who} gets {yes} of {nodes} votes{}{result}", self.with(line))];
+            vec![format!("At {at}, {who} gets {yes} of {nodes} votes, and needs {needs}")];
         for (owner, nodes) in &vote.refusals {
             let whose =
                 if *owner == waiter.client { "Its own earlier".into() } else { self.whose(*owner) };
@@ -400,7 +211,7 @@ impl<'r> Narrator<'r> {
     }
 
     /// The last event that refused the waiter's acquire since the grant `truth` began.
-    pub(super) fn refusal_since(&self, truth: &Interval, waiter: &Waiter) -> Option<EventId> {
+    fn refusal_since(&self, truth: &Interval, waiter: &Waiter) -> Option<EventId> {
         let mut since = between(self.run, truth.began, waiter.last);
         let (id, _) = since.find(|(_, event)| match event.note() {
             Some(Testimony::Refuse(_, refused, Ask::Acquire, _)) => *refused == waiter.client,
@@ -409,28 +220,21 @@ impl<'r> Narrator<'r> {
         Some(id)
     }
 
-    /// Says how the grant `truth` blocks a client, and what would end it. If the grant is the
-    /// client's own, `retry` cites the line of its refused retry.
-    fn holder_in_words(
-        &self,
-        waiter: &Waiter,
-        truth: &Interval,
-        retry: Option<String>,
-    ) -> Option<String> {
+    /// Says how the grant `truth` blocks a client, and what would end it.
+    fn holder_in_words(&self, waiter: &Waiter, truth: &Interval) -> Option<String> {
         let &Waiter { client, last, ref world, has_given_up } = waiter;
         let (who, holder, lock) =
             (self.name(client), self.name(truth.client), self.lock(truth.lock));
         if truth.client == client && self.refusal_since(truth, waiter).is_some() {
             let record =
                 if self.run.names().single_try(client).is_some() { "key" } else { "grant" };
-            let retry = retry.map(|retry| format!(", {retry}")).unwrap_or_default();
             let has_no_ttl = self.term(truth.grant).is_none()
                 && self.expiry_of(truth).is_none()
                 && !self.run.names().wording.held_by_session;
             let lasts =
                 if has_no_ttl { format!(" That {record} has no TTL.") } else { String::new() };
             return Some(format!(
-                "{who}'s own {record} from an earlier request refused its retry{retry}.{lasts}"
+                "{who}'s own {record} from an earlier request refused its retry.{lasts}"
             ));
         }
         if has_given_up && truth.client == client {
@@ -444,7 +248,7 @@ impl<'r> Narrator<'r> {
                 let is_down = if world.is_down(truth.client) { " but is down" } else { "" };
                 return Some(format!("{who} is waiting. {holder} holds {lock}{is_down}."));
             }
-            Some(Retention::RenewedByHolder(_)) => None,
+            Some(Retention::RenewedByHolder) => None,
             _ => self.expiry_of(truth),
         };
         let in_queue = || Some(self.in_line(world, client, last)?.words);
@@ -471,35 +275,24 @@ impl<'r> Narrator<'r> {
         })
     }
 
-    fn retention_in_words(
-        &self,
-        grant: Grant,
-        why: &Retention,
-        line: Option<ProgramLine>,
-    ) -> Option<String> {
-        let (holder, with) = (self.name(self.holder(grant)?), self.with(line));
+    fn retention_in_words(&self, grant: Grant, why: &Retention) -> Option<String> {
+        let holder = self.name(self.holder(grant)?);
         Some(match why {
             Retention::Persistent => format!(
                 "{holder}'s {} outlives its session, because it is not “ephemeral”.",
                 self.entry()
             ),
             Retention::RenewedByOther(renewal) => format!(
-                "{} renews it for {holder}{with}, which keeps it from expiring.",
+                "{} renews it for {holder}, which keeps it from expiring.",
                 self.name(renewal.by)
             ),
-            Retention::OuterHoldLeft(_) => {
-                let last = line.map(|_| format!(", last{with}")).unwrap_or_default();
-                format!("{holder} has acquired it more often than it has released it{last}.")
+            Retention::RenewedByHolder => format!("{holder} has been renewing it."),
+            Retention::TtlRemoved(renewal) => {
+                format!("It never expires, because {} has removed its TTL.", self.name(renewal.by))
             }
-            Retention::RenewedByHolder(_) => format!("{holder} has been renewing it{with}."),
-            Retention::NeverReleased => format!("{holder} has ended without a release."),
-            Retention::TtlRemoved(renewal) => format!(
-                "It never expires, because {} has removed its TTL{with}.",
-                self.name(renewal.by)
-            ),
             Retention::TtlRaised(renewal) => {
                 let (by, at) = (self.name(renewal.by), self.time_of(renewal.event));
-                format!("At {at}, {by} gave it a TTL of {}{with}.", span(renewal.ttl?))
+                format!("At {at}, {by} gave it a TTL of {}.", span(renewal.ttl?))
             }
             // For a quorum lock this is the validity time, which is shorter than the keys' TTL.
             Retention::Ttl(ttl) if self.run.mechanism() == Mechanism::Quorum => {

@@ -1,8 +1,8 @@
 //! Why a grant lasts although nobody uses it, and when it will end.
 
-use lockscope_core::judge::{Ask, BeliefEnd, Interval, Testimony};
+use lockscope_core::judge::{Interval, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Micros, Outcome, ProcId};
+use lockscope_core::sim::{EventId, Micros, ProcId};
 use lockscope_core::systems::Fact;
 
 use super::loss::between;
@@ -21,11 +21,7 @@ pub(super) enum Retention {
     /// Its queue entry belongs to no session.
     Persistent,
     RenewedByOther(Renewal),
-    /// Its holder's program has ended without a release.
-    NeverReleased,
-    /// Its holder acquired it again in this event, and has released it less often than acquired.
-    OuterHoldLeft(EventId),
-    RenewedByHolder(Renewal),
+    RenewedByHolder,
     TtlRemoved(Renewal),
     /// Its last renewal came from another client, or set a longer TTL than the original one.
     TtlRaised(Renewal),
@@ -33,19 +29,14 @@ pub(super) enum Retention {
 }
 
 impl Narrator<'_> {
-    /// The reasons why a grant still exists: why its holder has not released it, then why it has
-    /// not expired. `truth` is the interval in which the servers consider the client the holder.
-    pub(super) fn retention(&self, truth: &Interval) -> Vec<Retention> {
-        let Some(last) = self.last() else { return Vec::new() };
-        if self.outlives_session(truth, last) {
-            return vec![Retention::Persistent];
+    /// Why a grant still exists. `truth` is the interval in which the servers consider the client
+    /// the holder.
+    pub(super) fn retention(&self, truth: &Interval) -> Option<Retention> {
+        let last = self.last()?;
+        match self.outlives_session(truth, last) {
+            true => Some(Retention::Persistent),
+            false => self.why_unexpired(truth, last),
         }
-        let exit = Testimony::Doubt(truth.lock, BeliefEnd::Exited);
-        let of_holder = match self.notes_of(truth.client, last).any(|(_, note)| *note == exit) {
-            true => Some(Retention::NeverReleased),
-            false => self.inner_acquire(truth, last).map(Retention::OuterHoldLeft),
-        };
-        of_holder.into_iter().chain(self.why_unexpired(truth, last)).collect()
     }
 
     /// Why a grant has not expired by the event `last`. Returns the first reason that applies,
@@ -77,8 +68,8 @@ impl Narrator<'_> {
             (None, Some(newest)) if newest.ttl > first_ttl || newest.by != holder => {
                 Some(Retention::TtlRaised(*newest))
             }
-            (None, Some(newest)) => {
-                self.believes(truth.grant, last).then_some(Retention::RenewedByHolder(*newest))
+            (None, Some(_)) => {
+                self.believes(truth.grant, last).then_some(Retention::RenewedByHolder)
             }
             (None, None) => first_ttl.map(Retention::Ttl),
         }
@@ -87,19 +78,6 @@ impl Narrator<'_> {
     /// Whether a later request removed the grant's TTL.
     pub(crate) fn has_lost_ttl(&self, truth: &Interval, last: EventId) -> bool {
         matches!(self.why_unexpired(truth, last), Some(Retention::TtlRemoved(_)))
-    }
-
-    /// The holder's last successful `acquire` of a reentrant lock, if it has released the lock at
-    /// least once, but less often than it acquired it.
-    fn inner_acquire(&self, truth: &Interval, last: EventId) -> Option<EventId> {
-        let [acquires, releases] = [Ask::Acquire, Ask::Release].map(|ask| {
-            let since = self.notes_of(truth.client, last).take_while(|(id, _)| *id > truth.began);
-            let answers =
-                since.filter(|(_, note)| **note == Testimony::Answer(truth.lock, ask, Outcome::Ok));
-            Vec::from_iter(answers.map(|(id, _)| id))
-        });
-        let is_left = truth.open && !releases.is_empty() && acquires.len() > releases.len();
-        acquires.first().copied().filter(|_| is_left)
     }
 
     /// Whether a program's own queue entry is still there after its client and its session have gone.

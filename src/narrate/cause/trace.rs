@@ -1,17 +1,13 @@
-//! Follows a result back: to the lock that was lost, and to the faults that made a client lose it.
+//! Follows a result back to the lock that was lost.
 
 use lockscope_core::judge::{Finding, Grant, IntervalKind, Section, Testimony, Work};
 use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros, ProcId, sort_by_key};
-use lockscope_core::systems::Mechanism;
+use lockscope_core::sim::{EventId, Micros, ProcId};
 
-use super::faults::{Strike, StrikeKind, without};
-use super::loss::{Loss, LossKind, between};
+use super::faults::{Faults, Identity};
+use super::loss::{Loss, LossKind};
 use crate::narrator::Narrator;
 use crate::result::Ending;
-
-/// A verdict names at most this many faults for each lost lock: the latest ones.
-const MOST_STRIKES: usize = 3;
 
 /// It follows a chain of releases back through this many lost locks.
 const MOST_LOSSES: usize = 4;
@@ -21,11 +17,11 @@ const MOST_LOSSES: usize = 4;
 pub(crate) struct Cause<'r> {
     /// The lost locks, oldest first. The last one led to the result, and each other to the next.
     pub losses: Vec<Loss>,
-    pub(super) strikes: Vec<Strike<'r>>,
+    pub faults: Faults<'r>,
     /// The event that shows the result. What comes later is no part of its cause.
-    pub(super) until: Option<EventId>,
+    pub until: Option<EventId>,
     /// The events involved in the result, such as a write and the earlier write that it overwrote.
-    pub(super) parts: Vec<EventId>,
+    pub parts: Vec<EventId>,
 }
 
 /// Where a result shows.
@@ -35,23 +31,49 @@ struct Symptom {
     parts: Vec<EventId>,
 }
 
-/// The lost locks behind some operations, such as a write and the one that it has erased. Without
-/// operations, those behind the run's end.
-pub fn losses_behind(run: &Run, operations: &[EventId]) -> Vec<Loss> {
-    let narrator = Narrator::of(run);
-    let event = operations.iter().copied().max().or(narrator.last());
-    event.map_or_else(Vec::new, |event| {
-        narrator.losses(&Symptom { event, parts: operations.to_vec() })
-    })
-}
-
 impl<'r> Narrator<'r> {
+    /// What led to a result, with the faults that an experiment proves to matter.
     pub(crate) fn cause(&self, ending: Ending) -> Cause<'r> {
-        let mut cause = self.cause_of_finding(ending);
-        // An experiment compares whole runs, so it says nothing about an earlier moment.
-        let is_stall = self.stall().is_some() && self.tells_all() && ending.explains_stall();
-        if let Some(last) = self.last().filter(|_| is_stall) {
-            cause.strikes.extend(self.needed_for_stall(last));
+        let cause = self.cause_without_faults(ending);
+        let Some(until) = cause.until else { return cause };
+        let is_stall = matches!(ending, Ending::NoHolder(_) | Ending::Stalled(_));
+        let faults = match self.deciding_finding(ending).filter(|_| !is_stall) {
+            Some(finding) => {
+                let own = Identity::of(self.run, finding);
+                self.experiment(until, &cause.losses, &|other: &Run| {
+                    other.judgement.findings.iter().any(|found| Identity::of(other, found) == own)
+                })
+            }
+            // These experiments compare how runs end, so they say nothing about an earlier moment.
+            None if !self.tells_all() || ending == Ending::Safe => Faults::default(),
+            None => self.experiment(until, &cause.losses, &|other: &Run| {
+                let is_stalled =
+                    |client| other.judgement.stalled.iter().any(|(own, _)| *own == client);
+                match Ending::of(other) {
+                    Ending::NoHolder(_) | Ending::Stalled(_) if is_stall => {
+                        self.judged.stalled.iter().all(|(client, _)| is_stalled(*client))
+                    }
+                    other => other == ending,
+                }
+            }),
+        };
+        Cause { faults, ..cause }
+    }
+
+    /// The part of [`Self::cause`] that needs no further run.
+    pub(crate) fn cause_without_faults(&self, ending: Ending) -> Cause<'r> {
+        let Some(last) = self.last() else { return Cause::default() };
+        let symptom = self.deciding_finding(ending).map(|finding| self.symptom(finding));
+        let mut cause = match symptom.or_else(|| self.symptom_without_finding(ending)) {
+            Some(symptom) => Cause {
+                losses: self.losses(&symptom),
+                until: Some(symptom.event),
+                parts: symptom.parts,
+                faults: Faults::default(),
+            },
+            None => Cause { until: Some(last), ..Cause::default() },
+        };
+        if self.stall().is_some() && ending.explains_stall() {
             cause.until = Some(last);
             // A client that waits for nothing may lose its lock in each round.
             if cause.losses.is_empty() && self.why_stalled().is_none() {
@@ -60,60 +82,11 @@ impl<'r> Narrator<'r> {
                 cause.losses.extend(self.last_loss_in_use(last, &is_stalled));
             }
         }
-        sort_by_key(&mut cause.strikes, |strike| strike.event);
-        cause.strikes.dedup_by_key(|strike| strike.edit);
         cause
     }
 
-    /// The faults without which one of the stalled clients would go on.
-    fn needed_for_stall(&self, last: EventId) -> Vec<Strike<'r>> {
-        let is_needed = |strikes: &[Strike]| {
-            let still_stalled = without(self.run, strikes).judgement.stalled;
-            let goes_on = |client| still_stalled.iter().all(|(other, _)| other != client);
-            self.judged.stalled.iter().any(|(client, _)| goes_on(client))
-        };
-        // A clock stays wrong after its jump.
-        let lasts = |strike: &Strike| strike.until >= self.now || strike.hurries().is_some();
-        by_experiment(&crate::facts::strikes(self.run, last), &lasts, &is_needed)
-    }
-
-    /// The lost locks and the faults behind a run's verdict. If no loss leads to a fault, runs
-    /// without each fault decide.
-    fn cause_of_finding(&self, ending: Ending) -> Cause<'r> {
-        let finding = self.deciding_finding(ending);
-        let symptom = finding.map(|finding| self.symptom(finding));
-        let Some(symptom) = symptom.or_else(|| self.symptom_without_finding(ending)) else {
-            return Cause::default();
-        };
-        let (losses, all) = (self.losses(&symptom), crate::facts::strikes(self.run, symptom.event));
-        let mut strikes = Vec::from_iter(losses.iter().flat_map(|loss| {
-            let since = self.last_heard(loss);
-            latest(&all, &|strike| self.leads_to(strike, (loss, since), &symptom))
-        }));
-        // A restart, a failover and an eviction are faults themselves.
-        let is_explained = losses.iter().any(|loss| {
-            matches!(
-                loss.kind,
-                LossKind::Forgotten(_) | LossKind::Failover(..) | LossKind::Evicted(_)
-            )
-        });
-        if strikes.is_empty() && !is_explained {
-            strikes = self.needed(&all, &symptom, finding);
-        } else if is_explained && self.run.mechanism() == Mechanism::Quorum {
-            // One node's restart breaks a quorum only if the client had few votes to begin with. So
-            // also look for the message faults and partitions that cost it votes.
-            let mut others = all.clone();
-            others.retain(|strike| {
-                matches!(strike.kind, StrikeKind::Message(..) | StrikeKind::Partition(_))
-            });
-            strikes.extend(self.needed(&others, &symptom, finding));
-        }
-
-        Cause { losses, strikes, until: Some(symptom.event), parts: symptom.parts }
-    }
-
     /// The first finding of the kind that gives a result its name, or else the nearest miss.
-    pub(super) fn deciding_finding(&self, ending: Ending) -> Option<&'r Finding> {
+    pub(crate) fn deciding_finding(&self, ending: Ending) -> Option<&'r Finding> {
         let rank = |finding: &Finding| match (finding, ending) {
             (Finding::LostUpdate { .. }, Ending::LostUpdate)
             | (Finding::Torn { .. }, Ending::HalfFinished)
@@ -251,7 +224,7 @@ impl<'r> Narrator<'r> {
     }
 
     /// A client's latest grant of the same lock before somebody's loss.
-    pub(super) fn last_grant(&self, client: ProcId, loss: &Loss) -> Option<Grant> {
+    fn last_grant(&self, client: ProcId, loss: &Loss) -> Option<Grant> {
         let mut earlier = self.judged.intervals.iter().filter(|held| held.began < loss.event);
         Some(earlier.rfind(|held| (held.client, held.lock) == (client, loss.lock))?.grant)
     }
@@ -277,99 +250,4 @@ impl<'r> Narrator<'r> {
         };
         losses.clone().find(has_successor).or_else(|| losses.next())
     }
-
-    /// When the service last heard from a holder. Nothing that was over by then has cost it its lock.
-    fn last_heard(&self, loss: &Loss) -> Micros {
-        let lapse = between(self.run, loss.grant.0, loss.event).find_map(|(_, event)| match *event
-            .note(
-        )? {
-            Testimony::Lapse { client, heard, .. } if client == loss.client => Some(heard),
-            _ => None,
-        });
-        lapse.unwrap_or(self.run.record.event(loss.renewed).at)
-    }
-
-    /// Whether a fault lies on the direct way to a loss.
-    fn leads_to(&self, strike: &Strike, (loss, since): (&Loss, Micros), symptom: &Symptom) -> bool {
-        let hits_holder = strike.hit.contains(&loss.client);
-        let keeps_time = |node: &ProcId| match self.run.mechanism() {
-            Mechanism::Record => self.is_client(*node) && *node != loss.client,
-            _ => self.run.names().node(*node).kind == NodeKind::Service,
-        };
-        let is_early = loss.early_by(self.run).is_some();
-        match (&loss.kind, strike.kind, strike.hurries()) {
-            (LossKind::Expired, _, Some(true)) => {
-                is_early && strike.meets(since, loss.at) && strike.hit.iter().any(keeps_time)
-            }
-            (LossKind::Expired | LossKind::SessionEnded | LossKind::LeftGroup, _, None) => {
-                !is_early && hits_holder && strike.meets(since, loss.at)
-            }
-            (LossKind::Released, ..) => symptom.parts.iter().any(|part| self.delays(strike, *part)),
-            (LossKind::Removed(_) | LossKind::StrayRelease, ..) => self.delays(strike, loss.event),
-            (
-                LossKind::Failover(_, old),
-                StrikeKind::Stop | StrikeKind::Partition(_) | StrikeKind::Message(..),
-                _,
-            ) => strike.hit.contains(old) && strike.meets(since, loss.at),
-            _ => false,
-        }
-    }
-
-    /// Whether a fault has held back or repeated the message that brings about an event.
-    fn delays(&self, strike: &Strike, event: EventId) -> bool {
-        let (record, StrikeKind::Message(struck, _)) = (&self.run.record, strike.kind) else {
-            return false;
-        };
-        let mut causes =
-            std::iter::successors(Some(event), |id| record.event(*id).causes.iter().next());
-        let arrived = causes.find_map(|id| record.event(id).message());
-        arrived.is_some_and(|id| record.sending(id) == record.sending(struck))
-    }
-
-    /// Where no fault lies on a direct way, only an experiment tells a cause from a coincidence:
-    /// the result must go away without the fault.
-    fn needed(
-        &self,
-        all: &[Strike<'r>],
-        symptom: &Symptom,
-        finding: Option<&Finding>,
-    ) -> Vec<Strike<'r>> {
-        let (from, until) = (self.onset(symptom), self.run.record.event(symptom.event).at);
-        let is_needed = |strikes: &[Strike]| {
-            let other = without(self.run, strikes);
-            let Some(finding) = finding else { return Ending::of(&other) != Ending::of(self.run) };
-            let is_last = symptom.event.0 as usize + 1 == self.run.record.events.len();
-            !other.judgement.findings.iter().any(|found| {
-                let at = other.record.events.get(found.event().0 as usize).map(|event| event.at);
-                std::mem::discriminant(found) == std::mem::discriminant(finding)
-                    && (is_last || at <= Some(until))
-            })
-        };
-        by_experiment(all, &|strike| strike.meets(from, until), &is_needed)
-    }
-}
-
-/// The faults that a result needs. `is_needed` says whether the result goes away without the given
-/// ones. Those for which `is_near` holds are tried first.
-fn by_experiment<'r>(
-    all: &[Strike<'r>],
-    is_near: &dyn Fn(&Strike) -> bool,
-    is_needed: &dyn Fn(&[Strike]) -> bool,
-) -> Vec<Strike<'r>> {
-    for suspects in [latest(all, is_near), latest(all, &|strike| !is_near(strike))] {
-        let mut needed_alone = suspects.clone();
-        needed_alone.retain(|strike| is_needed(std::slice::from_ref(strike)));
-        if !needed_alone.is_empty() {
-            return needed_alone;
-        }
-        // Each of two faults may be enough alone.
-        if suspects.len() > 1 && is_needed(&suspects) {
-            return suspects;
-        }
-    }
-    Vec::new()
-}
-
-fn latest<'r>(all: &[Strike<'r>], is_one: &dyn Fn(&Strike) -> bool) -> Vec<Strike<'r>> {
-    all.iter().rev().filter(|strike| is_one(strike)).take(MOST_STRIKES).cloned().collect()
 }

@@ -2,57 +2,39 @@
 
 use lockscope_core::judge::{Ask, LockId, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Micros, ProcId, Set, Table};
+use lockscope_core::sim::{EventId, ProcId, Set, Table};
 use lockscope_core::systems::Mechanism;
 
 use crate::narrator::Narrator;
 
-/// Two clients that both turn a quorum down take turns at it, so the last attempt may not show that.
-const RECENT_ATTEMPTS: usize = 8;
-
 pub(super) struct Vote {
     pub request: EventId,
-    /// The event in which the client finishes counting the replies.
-    pub decided: EventId,
     pub yes: usize,
     pub nodes: usize,
-    pub took: Micros,
     /// The owner of each key that has refused it, with the nodes of those keys.
     pub refusals: Table<ProcId, Set<ProcId>>,
     /// For each owner in `refusals`, the event that set one of its keys.
     pub keys: Table<ProcId, EventId>,
     /// The nodes that have neither set its key nor refused.
     pub unanswered: Set<ProcId>,
-    /// The client's next request is a release.
-    pub is_given_back: bool,
-}
-
-impl Vote {
-    pub fn is_quorum(&self) -> bool {
-        2 * self.yes > self.nodes
-    }
 }
 
 impl Narrator<'_> {
-    /// A recent quorum that the client has not used, or else its last attempt.
-    pub(super) fn telling_vote(&self, client: ProcId, lock: LockId, last: EventId) -> Option<Vote> {
+    /// The client's last finished attempt, if that got no quorum.
+    pub(super) fn last_vote(&self, client: ProcId, lock: LockId, last: EventId) -> Option<Vote> {
         if self.run.mechanism() != Mechanism::Quorum {
             return None;
         }
-        let mut votes = Vec::new();
-        for (id, note) in self.notes_of(client, last) {
-            match note {
-                Testimony::Ask { lock: asked, ask: Ask::Acquire, .. } if *asked == lock => {
-                    votes.extend(self.vote(id, lock))
-                }
-                Testimony::Believe(..) | Testimony::Write(..) => break,
-                _ => {}
+        let mut notes = self
+            .notes_of(client, last)
+            .take_while(|(_, note)| !matches!(note, Testimony::Believe(..) | Testimony::Write(..)));
+        let vote = notes.find_map(|(id, note)| match note {
+            Testimony::Ask { lock: own, ask: Ask::Acquire, .. } if *own == lock => {
+                self.vote(id, lock)
             }
-            if votes.len() == RECENT_ATTEMPTS {
-                break;
-            }
-        }
-        votes.into_iter().min_by_key(|vote| !vote.is_quorum())
+            _ => None,
+        });
+        vote.filter(|vote| 2 * vote.yes <= vote.nodes)
     }
 
     /// The event that first stored the key which the node of event `id` has at that point. Renewals
@@ -75,7 +57,7 @@ impl Narrator<'_> {
         let mut unanswered = Set::from_iter(self.run.names().of_kind(NodeKind::Service));
         let (nodes, mut keys) = (unanswered.len(), Table::new());
         let mut later = (0..).map(EventId).zip(self.events).skip(request.0 as usize + 1);
-        let decided = loop {
+        loop {
             let (id, event) = later.next()?;
             if event.note().and_then(Testimony::client) == Some(asked.node) {
                 unanswered.remove(&event.node);
@@ -94,31 +76,17 @@ impl Narrator<'_> {
                 // A client's own count leaves out the replies that came too late.
                 Some(Testimony::Count(_, _, ballot, ..)) => {
                     yes = ballot.counts()[0] as usize;
-                    break id;
+                    break;
                 }
                 // The same count for a command that a program sends `on all`.
                 Some(Testimony::Own(count)) if count.span.is_some() => {
                     yes = count.value? as usize;
-                    break id;
+                    break;
                 }
-                Some(Testimony::Answer(_, Ask::Acquire, _)) => break id,
+                Some(Testimony::Answer(_, Ask::Acquire, _)) => break,
                 _ => {}
             }
-        };
-        let next_request = later.find_map(|(_, event)| match event.note()? {
-            Testimony::Ask { ask, .. } if event.node == asked.node => Some(*ask),
-            _ => None,
-        });
-        Some(Vote {
-            request,
-            yes,
-            nodes,
-            unanswered,
-            decided,
-            keys,
-            took: self.run.record.event(decided).at.since(asked.at),
-            refusals,
-            is_given_back: next_request == Some(Ask::Release),
-        })
+        }
+        Some(Vote { request, yes, nodes, unanswered, keys, refusals })
     }
 }

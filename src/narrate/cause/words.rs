@@ -1,17 +1,14 @@
 //! Tells a cause in the order of time: `Client A was paused for 12 s, and its lease expired after 10 s.`
 
-use lockscope_core::judge::{Ask, IntervalKind, Testimony};
+use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::event::is_overwrite;
 use lockscope_core::run::why::forgotten;
-use lockscope_core::sim::{
-    CrashKind, EventId, MessageFault, Micros, MsgId, ProcId, ProgramLine, Set, What,
-};
+use lockscope_core::sim::{CrashKind, EventId, MessageFault, Micros, MsgId, ProcId, Set, What};
 use lockscope_core::systems::{AdminCommand, Mechanism};
 
-use super::faults::{Strike, StrikeKind};
-use super::loss::{Loss, LossKind, between};
-use super::request::program_line;
+use super::loss::{Loss, LossKind};
 use super::trace::Cause;
+use crate::facts::{Strike, StrikeKind};
 use crate::format::{and, quoted, span, stopped, times};
 use crate::narrator::Narrator;
 
@@ -22,7 +19,9 @@ impl Narrator<'_> {
     }
 
     fn chain(&self, cause: &Cause) -> Option<String> {
-        let (mut said, mut strikes) = (Vec::new(), &cause.strikes[..]);
+        let mut all = cause.faults.strikes.clone();
+        all.retain(|strike| !cause.losses.iter().any(|loss| loss.is_due_to(strike)));
+        let (mut said, mut strikes) = (Vec::new(), &all[..]);
         for loss in &cause.losses {
             let before;
             (before, strikes) =
@@ -37,14 +36,18 @@ impl Narrator<'_> {
                 (Some(fault), LossKind::Expired) => {
                     let whose = if is_holders { "its".into() } else { self.whose(loss.client) };
                     *fault += &format!(", and {}", self.expiry(loss, &whose));
-                    if self.has_cut_ttl(loss) {
-                        *fault += &self.source_of_ttl(loss);
-                    }
                 }
                 _ => said.push(self.loss_in_words(loss)),
             }
         }
         said.extend(self.strikes_in_words(strikes));
+        said.extend(cause.faults.is_merely_enough.then(|| {
+            match cause.faults.strikes.len() {
+                1 => "That fault is enough, although the result also comes about without it".into(),
+                _ => "These faults are enough together, although the result does not need each one"
+                    .into(),
+            }
+        }));
         (!said.is_empty()).then(|| said.join(". ") + ".")
     }
 
@@ -62,11 +65,8 @@ impl Narrator<'_> {
             Mechanism::Grant | Mechanism::Record => (wording.lock, String::new()),
         };
         let held = format!("{whose} {noun}{so}");
-        let own_line = || self.line_behind(loss.event, loss.client);
         match loss.kind {
-            LossKind::Expired => {
-                self.expiry(loss, &whose) + &self.source_of_ttl(loss) + &self.meanwhile(loss)
-            }
+            LossKind::Expired => self.expiry(loss, &whose),
             LossKind::Forgotten(ref servers) => {
                 let is_back = |own: &ProcId| self.restart(*own, loss.grant.0).is_some();
                 let how = if servers.iter().all(is_back) { "restarted" } else { "crashed" };
@@ -79,53 +79,24 @@ impl Narrator<'_> {
                 format!("{} evicted {held}", self.name(server))
             }
             LossKind::Evicted(_) => format!("An administrator deleted {held}"),
-            LossKind::Removed(by) => self.removal(loss, by, &format!("{whose} {noun}")) + &so,
+            LossKind::Removed(by) => {
+                format!("{} {} {held}", self.name(by), crate::removed(self.run, loss.event))
+            }
             LossKind::Released | LossKind::StrayRelease
                 if is_overwrite(&self.run.record, loss.event) =>
             {
-                format!("{who} overwrote its own {noun}{}", self.with(own_line()))
+                format!("{who} overwrote its own {noun}")
             }
-            LossKind::Released | LossKind::StrayRelease
-                if let Some(words) = own_line().and_then(|line| self.across_tasks(loss, line)) =>
-            {
-                words
+            LossKind::Released => format!("{who} released {lock} before its work had taken effect"),
+            LossKind::StrayRelease => {
+                format!("One of {whose} own requests freed {lock} while {who} was using it")
             }
-            LossKind::Released => {
-                let with = self.with(own_line());
-                format!("{who} released {lock}{with} before its work had taken effect")
-            }
-            LossKind::StrayRelease => match own_line() {
-                Some(line) => {
-                    let cited = self.cite_as_noun(line);
-                    format!("{whose} own {cited} freed {lock} while {who} was using it")
-                }
-                None => format!(
-                    "One of {whose} own release requests freed {lock} while {who} was using it"
-                ),
-            },
             LossKind::SessionEnded => format!("{whose} session ended, which freed {lock}"),
             LossKind::LeftGroup => {
                 format!("{who} did not poll in time, so its library left the group")
             }
             LossKind::NeverHeld => self.assumption(loss),
         }
-    }
-
-    /// Says so if one task's `release` has freed the lock that another task of its client took.
-    fn across_tasks(&self, loss: &Loss, release: ProgramLine) -> Option<String> {
-        let holder = match self.line_behind(loss.grant.0, loss.client)?.task {
-            task if task == release.task => return None,
-            0 => "main task".into(),
-            task => {
-                let tasks = &self.run.names().tasks[usize::from(loss.client.0)];
-                format!("task {}", quoted(&tasks[task]))
-            }
-        };
-        let (whose, cited) = (self.whose(loss.client), self.cite_as_noun(release));
-        Some(format!(
-            "{whose} {cited} freed {}, which its {holder} had taken",
-            self.lock(loss.lock)
-        ))
     }
 
     fn expiry(&self, loss: &Loss, whose: &str) -> String {
@@ -164,58 +135,10 @@ impl Narrator<'_> {
         loss.renewed != loss.grant.0 && loss.ttl < self.term(loss.grant)
     }
 
-    /// `. The TTL came from …`, citing the raw command that set the TTL. Empty for a library call,
-    /// which takes its TTL from a setting.
-    fn source_of_ttl(&self, loss: &Loss) -> String {
-        let by = match self.run.record.event(loss.renewed).note() {
-            Some(&Testimony::Extend(.., by)) => by,
-            _ => loss.client,
-        };
-        let line = loss.ttl.and_then(|_| self.line_behind(loss.renewed, by));
-        let source =
-            |line| format!(". The TTL came from {} {}", self.whose(by), self.cite_as_noun(line));
-        line.filter(|line| self.is_typed(*line)).map(source).unwrap_or_default()
-    }
-
     /// The TTL, unless the grant has lasted noticeably longer. Redis adds a millisecond.
     fn lifetime(&self, loss: &Loss) -> String {
         let lasted = loss.at.since(self.run.record.event(loss.renewed).at);
         span(loss.ttl.filter(|ttl| lasted.since(*ttl) <= Micros::from_millis(1)).unwrap_or(lasted))
-    }
-
-    /// A further sentence on what the client was doing, for an expiry that needed no fault.
-    fn meanwhile(&self, loss: &Loss) -> String {
-        let (who, lock) = (self.name(loss.client), self.lock(loss.lock));
-        match self.interval(IntervalKind::Belief, loss.grant) {
-            Some(belief) if belief.began > loss.event => {
-                format!(". Only then did {who} begin to use {lock}")
-            }
-            Some(_) if !self.believes(loss.grant, loss.event) => String::new(),
-            belief => match (self.main_turn(loss.client, loss.event), belief) {
-                (Some(turn), _) => {
-                    format!(". {who} had not finished by then, and was at {}", self.cite(turn.line))
-                }
-                (None, Some(_)) => format!(". {who} had not finished by then"),
-                (None, None) => String::new(),
-            },
-        }
-    }
-
-    fn removal(&self, loss: &Loss, by: ProcId, held: &str) -> String {
-        let (other, lock) = (self.name(by), self.lock(loss.lock));
-        let with = self.with(self.line_behind(loss.event, by));
-        let has_released = between(self.run, EventId(0), loss.event).any(|(_, event)| {
-            event.node == by
-                && matches!(event.note(), Some(Testimony::Ask { ask: Ask::Release, .. }))
-        });
-        match self.last_grant(by, loss) {
-            _ if is_overwrite(&self.run.record, loss.event) => {
-                format!("{other} overwrote {held}{with}")
-            }
-            _ if !has_released => format!("{other} deleted {held}{with}"),
-            Some(_) => format!("{} release deleted {held}{with}", self.whose(by)),
-            None => format!("{other} had never held {lock}, but its release deleted {held}{with}"),
-        }
     }
 
     fn assumption(&self, loss: &Loss) -> String {
@@ -224,35 +147,7 @@ impl Narrator<'_> {
             Some(other) => format!(" while {} was the holder", self.name(other.client)),
             None => ", which was wrong".into(),
         };
-        let test = self.decision(loss.client, loss.grant.0).unwrap_or_default();
-        let assumed = format!("{who} assumed that it had {lock}{fact}.{test}");
-        let assumed = assumed.trim_end_matches('.').to_string();
-        let Some(gone) = self.last_to_leave(loss) else { return assumed };
-        let mut earlier = between(self.run, EventId(0), loss.event);
-        let (whose, entry, session) =
-            (self.whose(gone), self.entry(), self.run.names().wording.untimed_grant);
-        match earlier.any(|(id, _)| self.expired_waiters(id).contains(&gone)) {
-            true => format!("{whose} {session} had expired, which deleted its {entry}. {assumed}"),
-            false => format!("{whose} entry had left the queue. {assumed}"),
-        }
-    }
-
-    /// The last waiter that has left the queue since the client asked for the lock.
-    fn last_to_leave(&self, loss: &Loss) -> Option<ProcId> {
-        let since = self.events_to(loss.event).take_while(|event| {
-            event.node != loss.client
-                || !matches!(event.note(), Some(Testimony::Ask { ask: Ask::Acquire, .. }))
-        });
-        let queues = Vec::from_iter(since.filter_map(|event| match event.note()? {
-            Testimony::Line(lock, seats) if *lock == loss.lock => Some(seats),
-            _ => None,
-        }));
-        queues.windows(2).find_map(|pair| {
-            let mut waiters = pair[1].iter().filter(|seat| !seat.holds);
-            waiters
-                .find(|seat| pair[0].iter().all(|own| own.number != seat.number))
-                .map(|seat| seat.client)
-        })
+        format!("{who} assumed that it had {lock}{fact}")
     }
 
     fn failover(&self, new: ProcId, old: ProcId) -> String {
@@ -268,7 +163,7 @@ impl Narrator<'_> {
     }
 
     /// ` for 12 s`. The length of a fault that still lasts would tell the future.
-    fn length(&self, strike: &Strike, word: &str) -> String {
+    pub(crate) fn length(&self, strike: &Strike, word: &str) -> String {
         match strike.until <= self.now {
             true => format!(" {word} {}", span(strike.until.since(strike.from))),
             false => String::new(),
@@ -290,7 +185,9 @@ impl Narrator<'_> {
         let (who, whose) = (self.name(node), self.whose(node));
         match strike.kind {
             StrikeKind::Stop => self.stop_in_words(strike),
-            StrikeKind::Partition(ways) => self.partition(ways) + &self.length(strike, "for"),
+            StrikeKind::Partition(ways) => {
+                self.partition(ways, "cut") + &self.length(strike, "for")
+            }
             StrikeKind::ClockStep(by) => {
                 let way = if by < 0 { "back" } else { "forward" };
                 format!("{whose} clock jumped {way} by {}", span(Micros(by.unsigned_abs())))
@@ -341,13 +238,13 @@ impl Narrator<'_> {
     }
 
     /// Names the smaller side first.
-    fn partition(&self, ways: &[(ProcId, ProcId)]) -> String {
+    pub(crate) fn partition(&self, ways: &[(ProcId, ProcId)], cuts: &str) -> String {
         let [few, many] = crate::facts::sides(ways);
-        format!("A partition cut {} off from {}", self.names(&few), self.names(&many))
+        format!("A partition {cuts} {} off from {}", self.names(&few), self.names(&many))
     }
 
     /// `Client A's write to the storage`.
-    fn struck_message(&self, id: MsgId) -> String {
+    pub(crate) fn struck_message(&self, id: MsgId) -> String {
         let record = &self.run.record;
         let what = match record.event(record.sending(id)).note() {
             Some(Testimony::Write(..)) => "write",
@@ -361,18 +258,6 @@ impl Narrator<'_> {
             _ => "message",
         };
         let (from, to) = (record.message(id).from, record.message(id).to);
-        // A program of raw commands sends many requests, so cite the line to identify this one.
-        let line = program_line(self.run, record.sending(id));
-        match line.filter(|line| self.is_typed(*line)) {
-            Some(line) => {
-                format!(
-                    "{} request {} to {}",
-                    self.whose(from),
-                    self.cite_as_noun(line),
-                    self.name(to)
-                )
-            }
-            None => format!("{} {what} to {}", self.whose(from), self.name(to)),
-        }
+        format!("{} {what} to {}", self.whose(from), self.name(to))
     }
 }

@@ -89,6 +89,10 @@ impl Narrator<'_> {
             BeliefEnd::Refused if self.holds_at(node, which, id) => {
                 format!("{me} wrongly concludes that it has lost {lock}.")
             }
+            // A `GET` that finds another value succeeds, and the program need not look at it.
+            BeliefEnd::Refused if self.outcome_seen(id) == Some(Outcome::Ok) => {
+                format!("The reply shows that {me} no longer holds {lock}.")
+            }
             BeliefEnd::Refused => format!("{me} learns that it no longer holds {lock}."),
             BeliefEnd::Notice if is_suspension(self.run, id) => {
                 format!("{me} is notified that {lock} is suspended: it may or may not be lost.")

@@ -1,6 +1,8 @@
 //! Sentences for lock requests that are refused, queued or unanswered.
 
-use lockscope_core::judge::{Ask, Interval, IntervalKind, LockId, Reason, Testimony, TruthEnd};
+use lockscope_core::judge::{
+    Ask, Interval, IntervalKind, LockId, Reason, Stall, Testimony, TruthEnd,
+};
 use lockscope_core::run::{NodeKind, why as causes};
 use lockscope_core::sim::{EventId, Micros, Outcome, ProcId, What, World};
 use lockscope_core::systems::{Fact, Locks};
@@ -53,9 +55,8 @@ impl Narrator<'_> {
                     Reason::Error(_) | Reason::Because(_) => {
                         self.because(id, lock, client, why) + "."
                     }
-                    // The client is cleaning up after an unanswered attempt.
                     _ if self.holds_at(client, lock, id) => {
-                        format!(" because {who} got {name} through a different attempt.")
+                        format!(", so {who} still holds {name}.")
                     }
                     _ if had => format!(" because {who} no longer holds {name}.{other}"),
                     _ => format!(" because {who} never held {name}.{other}"),
@@ -160,7 +161,9 @@ impl Narrator<'_> {
     pub fn what_keeps(&self) -> Option<String> {
         let last = (self.events.len() as u32).checked_sub(1)?;
         let world = self.run.world_at(EventId(last));
-        let missing = self.judged.stalled.iter().find_map(|s| waits(self.run, &world, s.0));
+        // A client that keeps retrying waits only for its latest reply.
+        let mut waiting = self.judged.stalled.iter().filter(|(_, how)| *how != Stall::InVain);
+        let missing = waiting.find_map(|(client, _)| waits(self.run, &world, *client));
         missing.map(|m| m.words)
     }
 
@@ -263,6 +266,12 @@ impl Narrator<'_> {
             && let Some(ended) = self.without_a_lock(id, node, lock_id, outcome)
         {
             return ended;
+        }
+        // The event tells the judge what became of the lock. A script's reply need not agree.
+        if let Some(seen) = self.outcome_seen(id)
+            && (seen == Outcome::Ok) != (outcome == Outcome::Ok)
+        {
+            return format!("{me}'s call ends in “{}”.", seen.word());
         }
         let what = request(ask, &lock);
         if let Some(found) = queued(me, &lock, ask, outcome) {

@@ -63,7 +63,12 @@ impl Narrator<'_> {
                 let (who, lock) = (self.name(*client), self.lock(*lock));
                 self.in_full(id, format!("{me} notifies {who}, which is waiting for {lock}."))
             }
-            Testimony::Free(grant, why) => self.free(id, me, *grant, *why),
+            Testimony::Free(grant, why) => {
+                let is_orderly = why.is_routine() || *why == TruthEnd::SessionEnded;
+                let client = self.holder(*grant).filter(|own| !is_orderly && self.name(*own) != me);
+                let knows = client.map(|client| self.what_its_client_knows(id, *grant, client));
+                self.end_of_grant(id, me, *grant, *why) + &knows.unwrap_or_default()
+            }
             Testimony::Lead(after) => {
                 let after = self.name(*after);
                 format!("{me} takes over from {after} as the primary.")
@@ -142,7 +147,13 @@ impl Narrator<'_> {
         }
     }
 
-    fn free(&self, id: EventId, me: &str, grant: Grant, why: TruthEnd) -> String {
+    pub(crate) fn end_of_grant(
+        &self,
+        id: EventId,
+        me: &str,
+        grant: Grant,
+        why: TruthEnd,
+    ) -> String {
         let Some(client) = self.holder(grant) else {
             return format!("{me} frees a lock.");
         };
@@ -151,20 +162,18 @@ impl Narrator<'_> {
         let several = self.run.names().locks.len() > 1;
         let of_lock = if several { format!(" on {}", self.lock(lock)) } else { String::new() };
         let held = format!("{who}'s {}{token}", self.lock(lock).trim_start_matches("the "));
-        let what = match why {
+        match why {
             TruthEnd::SessionEnded | TruthEnd::TransactionEnded => {
                 let scope = if why == TruthEnd::SessionEnded { "session" } else { "transaction" };
-                return self.frees(id, lock, client, &format!("{who}'s {scope} has ended"));
+                self.frees(id, lock, client, &format!("{who}'s {scope} has ended"))
             }
             TruthEnd::Released if event::is_overwrite(&self.run.record, id) => {
-                return format!("{who} has overwritten its own key{token} with a new value.");
+                format!("{who} has overwritten its own key{token} with a new value.")
             }
-            TruthEnd::Released => {
-                return self.frees(id, lock, client, &format!("{who} has released it"));
-            }
+            TruthEnd::Released => self.frees(id, lock, client, &format!("{who} has released it")),
             TruthEnd::LeftGroup => format!("{me} revokes {held} because {who} has left the group."),
             TruthEnd::Expired(_) if who == me => {
-                return format!("{me}'s keys are no longer on a quorum of the nodes.");
+                format!("{me}'s keys are no longer on a quorum of the nodes.")
             }
             // The node's own sentence says what has become of its key.
             _ if self.run.mechanism() == Mechanism::Quorum && who != me => {
@@ -191,7 +200,7 @@ impl Narrator<'_> {
             }
             // The client only assumed this grant.
             TruthEnd::Forgotten if who == me => {
-                return format!("The servers do not list {me} as the holder.");
+                format!("The servers do not list {me} as the holder.")
             }
             TruthEnd::Forgotten => {
                 let because = self.run.record.event(id).causes.iter().next();
@@ -206,8 +215,7 @@ impl Narrator<'_> {
                     _ => format!("{me} loses its record of {held}."),
                 }
             }
-        };
-        format!("{what}{}", self.what_its_client_knows(id, grant, client))
+        }
     }
 
     /// Whether the token in event `id` is a new value of the holder's key. Such a request also
@@ -247,7 +255,7 @@ impl Narrator<'_> {
     /// Says whether the client knows that its grant has just ended.
     fn what_its_client_knows(&self, id: EventId, grant: Grant, client: ProcId) -> String {
         let noun = self.run.names().wording.lock;
-        let (who, whose) = (self.name(client), self.whose(client));
+        let who = self.name(client);
         if self.believes(grant, id) {
             return format!(" {who} still thinks it holds the {noun}.");
         }
@@ -260,12 +268,6 @@ impl Narrator<'_> {
         };
         let ended = belief.ended.and_then(|e| self.run.record.event(e).note());
         match ended {
-            Some(Testimony::Doubt(_, BeliefEnd::Released)) if !self.has_asked_to_release(grant) => {
-                format!(" {who} had stopped using the {noun}, but had sent no release.")
-            }
-            Some(Testimony::Doubt(_, BeliefEnd::Released)) => {
-                format!(" {whose} release request had not freed the {noun}.")
-            }
             Some(Testimony::Doubt(_, BeliefEnd::Crashed)) => {
                 let down = self.went_down(client, belief.ended.unwrap_or(id));
                 format!(" {who} had {down} while holding the {noun}.")

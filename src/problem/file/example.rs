@@ -31,7 +31,13 @@ impl Example {
             }
             Verdict::Failed(failure) => (
                 Some(false),
-                format!("{} {} {}", failure.run.attack, failure.result, failure.clues.join(" ")),
+                format!(
+                    "{} {} {}\n{}",
+                    failure.run.attack,
+                    failure.result,
+                    failure.clues.join(" "),
+                    failure.evidence.text()
+                ),
             ),
             Verdict::Partial(why) => (None, why.clone()),
         };

@@ -2,17 +2,15 @@
 
 use lockscope_adversary::{Attack, CountedLoop, Gap, Search, SearchOutcome};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Table, What};
-use lockscope_editor::mentions;
+use lockscope_core::sim::What;
 use lockscope_narrate::account::{Account, Moment};
 use lockscope_narrate::adversary::{self as words, and, capital, extra_name, fault_count};
-use lockscope_narrate::tally;
+use lockscope_narrate::{explained_for_goal, tally};
 
 use super::model::{Failure, Pass, Report, ShownRun, Verdict};
 use super::scene::Scene;
 use crate::attempt::count_lines;
 use crate::model::{Beyond, Problem, Setup};
-use crate::requirement::Requirement;
 
 const WORK_FIRST: &str = "Your program works first, and locks only to compare and write. That is a \
     good design wherever work can be repeated.";
@@ -121,19 +119,12 @@ fn failure(
         None => (problem.goal.len() - 1, scene.missing_progress()),
     };
     let error = scene.call_error();
-    let mut clues = match missed {
-        Some(missed) if let Some(clue) = algorithm_clue(&mut scene, missed) => vec![clue],
-        Some(missed) if missed.is_about_data(run) => scene.data_clues(programs),
-        // A release that fails with an error has compared nothing.
-        Some(_)
-            if error.is_none()
-                && let Some(clue) = scene.missed_release() =>
-        {
-            vec![clue]
-        }
-        Some(_) => scene.trail(Table::new()),
-        None => scene.progress_clues(),
-    };
+    let is_harm =
+        missed.is_some_and(|goal| goal.is_about_data(run)) && run.judgement.verdict.harmed();
+    let (clues, evidence) = explained_for_goal(run, is_harm);
+    let mut clues = Vec::from_iter(
+        clues.iter().map(|clue| clue.replace("'s ", "’s ").replace(['“', '”'], "`")),
+    );
     if count_lines(programs) == 0 {
         clues = vec!["Your program is empty.".into()];
     }
@@ -143,18 +134,7 @@ fn failure(
     });
     let mut run = ShownRun { result: Some(result.clone()), ..shown(problem, run, attack) };
     run.marks.append(&mut scene.marks);
-    (Failure { run, goal, result, clues }, error)
-}
-
-/// The step of the ZooKeeper recipe or of Redlock that a program has got wrong.
-fn algorithm_clue(scene: &mut Scene, missed: &Requirement) -> Option<String> {
-    let is_about_data = missed.is_about_data(scene.run);
-    if scene.run.names().deployment.is_independent() && !scene.uses("acquire") {
-        (is_about_data || mentions(&missed.holds, "unlocked_writes"))
-            .then(|| scene.missing_quorum())?
-    } else {
-        scene.herd().filter(|_| !is_about_data && scene.uses("create"))
-    }
+    (Failure { run, goal, result, clues, evidence }, error)
 }
 
 /// The run with a fault that the problem leaves out, if that fault does harm.

@@ -1,6 +1,7 @@
 //! What the page and the terminal say about an attempt.
 
 use lockscope_editor::LineMark;
+use lockscope_narrate::Evidence;
 
 /// The answer of a search that is over or stopped.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,8 +34,10 @@ pub struct Failure {
     pub goal: usize,
     /// `The balance is $150, but the deposits should leave $170.`
     pub result: String,
-    /// What happens between the attack and the result, such as a failed call that no line checks.
+    /// How a lock was lost or what keeps a client waiting, in terms of the servers' state.
     pub clues: Vec<String>,
+    /// What the clients executed in that run.
+    pub evidence: Evidence,
 }
 
 /// What a learner gets for a solution.

@@ -5,7 +5,7 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, ProcId, World};
 use lockscope_core::systems::Locks;
 use lockscope_editor::{LineMark, MarkKind};
-use lockscope_narrate::{program_line, request_behind, with_article};
+use lockscope_narrate::{program_line, with_article};
 
 use super::model::RoleMark;
 use crate::model::Problem;
@@ -42,12 +42,6 @@ impl<'a> Scene<'a> {
         let mark = LineMark { line, kind, label };
         self.marks.extend(self.role(client).map(|role| RoleMark { role, mark }));
         format!("line {}", line + 1)
-    }
-
-    /// Marks the line with which a client has caused an event at a server. Returns `line 4`.
-    pub fn mark_request(&mut self, event: EventId, client: ProcId, does: &str) -> Option<String> {
-        let line = self.line_of(request_behind(self.run, event, client)?.sent)?;
-        Some(self.mark(client, line, MarkKind::Client, does))
     }
 
     /// The world before the step that has this event.

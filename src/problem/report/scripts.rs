@@ -1,10 +1,10 @@
-//! Finds a script or a Redis command that fails, and a script whose reply misleads its program.
+//! Finds a script or a Redis command that fails, and reads whether a command checks the owner.
 
-use lockscope_core::judge::{Ask, EventMeaning, Reason, Testimony};
-use lockscope_core::sim::{EventId, Language, MessageInfo, Outcome, ProcId, What, statements};
+use lockscope_core::judge::{EventMeaning, Reason, Testimony};
+use lockscope_core::sim::{Language, MessageInfo, ProcId, statements};
 use lockscope_core::systems::Body;
 use lockscope_editor::MarkKind;
-use lockscope_narrate::adversary::{capital, request_of};
+use lockscope_narrate::adversary::request_of;
 use lockscope_narrate::span;
 
 use super::scene::Scene;
@@ -70,36 +70,6 @@ impl Scene<'_> {
         })
     }
 
-    /// A script that says yes to the client's last request before `write`, and has not set the key.
-    pub fn false_yes(&mut self, client: ProcId, write: EventId) -> Option<String> {
-        let earlier = &self.run.record.events[..write.0 as usize];
-        let mut own = earlier.iter().rev().filter(|event| event.node == client);
-        let answer = own.find_map(|event| match event.note()? {
-            Testimony::Answer(_, Ask::Acquire, outcome) => Some(*outcome),
-            _ => None,
-        })?;
-        let What::Deliver(reply) = own.find(|event| event.note().is_none())?.what else {
-            return None;
-        };
-        let request = request_of(self.run, reply.0 as usize)?;
-        let value = match self.run.record.message(reply).body.name {
-            _ if answer != Outcome::Refused || request.body.name != "EVAL" => return None,
-            "0" | "nil" => return None,
-            value @ ("1" | "OK") => value,
-            _ => "a value that counts as `ok`",
-        };
-        let line = self.line_of(request.sent)?;
-        let hint = match self.run.system()?.script_tests_a_number(&self.script(client, line)) {
-            true => " In Lua, 0 counts as true, so a reply of 0 passes an `if` without `== 1`.",
-            false => "",
-        };
-        let line = self.mark(client, line, MarkKind::Client, "’s script says yes without the lock");
-        let name = capital(&self.name(client));
-        Some(format!(
-            "{name}’s script in {line} returns {value}, but has not taken the lock.{hint}"
-        ))
-    }
-
     /// Whether a command compares the key's value in the same step as it changes the key.
     pub fn checks_owner(&self, request: &MessageInfo<Body>) -> bool {
         if request.body.name != "EVAL" {
@@ -111,7 +81,7 @@ impl Scene<'_> {
     }
 
     /// The script in this line.
-    pub fn script(&self, client: ProcId, line: usize) -> String {
+    fn script(&self, client: ProcId, line: usize) -> String {
         let all = statements(&self.run.names().programs[usize::from(client.0)][0]);
         let script = all.iter().find(|statement| {
             statement.language == Language::Lua && statement.lines.contains(&line)

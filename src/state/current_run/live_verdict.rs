@@ -8,7 +8,7 @@ use std::rc::Rc;
 use lockscope_core::judge::{Finding, Judge, Judgement, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, sort};
-use lockscope_narrate::{self as narrate, Headline};
+use lockscope_narrate::{self as narrate, Evidence, Headline};
 
 /// The number of events between checkpoints.
 const APART: u32 = 4096;
@@ -25,27 +25,34 @@ pub struct LiveVerdict {
     turns: Option<Vec<u32>>,
     /// The cached verdict, with its event and time.
     told: Option<(EventId, Micros, Rc<Headline>)>,
+    /// The same for its explanation, which costs further runs.
+    explained: Option<(EventId, Micros, Rc<(Headline, Evidence)>)>,
 }
 
 impl LiveVerdict {
     /// The verdict on the events up to `last`, at time `now`. The result is cached. Judging a long
     /// run costs as much as many steps, and most steps leave the verdict unchanged.
-    pub fn verdict(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<Headline> {
-        self.told.take_if(|told| told.2.rest.is_empty());
-        self.tell(run, (last, now), narrate::headline_at)
-    }
-
-    /// Like `verdict`, but it may lack the explanation.
     pub(crate) fn result(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<Headline> {
-        self.tell(run, (last, now), narrate::result_at)
+        let (last, now) = self.last_change(run, last, now);
+        let cached = self.told.take().filter(|own| (own.0, own.1) == (last, now));
+        let told = cached.unwrap_or_else(|| {
+            (last, now, Rc::new(narrate::result_at(run, &self.judge(run, last, now), last, now)))
+        });
+        self.told.insert(told).2.clone()
     }
 
-    fn tell(
-        &mut self,
-        run: &Run,
-        (last, now): (EventId, Micros),
-        words: fn(&Run, &Judgement, EventId, Micros) -> Headline,
-    ) -> Rc<Headline> {
+    /// That verdict with its explanation and evidence.
+    pub fn explained(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<(Headline, Evidence)> {
+        let (last, now) = self.last_change(run, last, now);
+        let cached = self.explained.take().filter(|own| (own.0, own.1) == (last, now));
+        let told = cached.unwrap_or_else(|| {
+            (last, now, Rc::new(narrate::explained_at(run, &self.judge(run, last, now), last, now)))
+        });
+        self.explained.insert(told).2.clone()
+    }
+
+    /// The moment since which the verdict has been the same.
+    fn last_change(&mut self, run: &Run, last: EventId, now: Micros) -> (EventId, Micros) {
         let grows = run
             .judgement
             .findings
@@ -54,18 +61,9 @@ impl LiveVerdict {
             .any(|f| matches!(f, Finding::Overlap { to, .. } if *to > now));
         let turns = self.turns.get_or_insert_with(|| turns(run));
         let turn = turns.partition_point(|turn| *turn <= last.0).checked_sub(1);
-        let (last, now) = match turn.and_then(|turn| turns.get(turn)).filter(|_| !grows) {
+        match turn.and_then(|turn| turns.get(turn)).filter(|_| !grows) {
             Some(turn) => (EventId(*turn), run.record.event(EventId(*turn)).at),
             None => (last, now),
-        };
-        match &self.told {
-            Some((event, at, told)) if (*event, *at) == (last, now) => told.clone(),
-            _ => {
-                let judged = self.judge(run, last, now);
-                let told = Rc::new(words(run, &judged, last, now));
-                self.told = Some((last, now, told.clone()));
-                told
-            }
         }
     }
 

@@ -76,8 +76,7 @@ pub struct ShownRun {
     waits: OnceCell<Vec<(u32, Wait)>>,
     rows: OnceCell<Vec<(EventId, EventId)>>,
     moments: Moments,
-    explained: OnceCell<Rc<narrate::Headline>>,
-    quotations: OnceCell<Vec<narrate::Quotation>>,
+    explained: OnceCell<Rc<(narrate::Headline, narrate::Evidence)>>,
     live_verdict: RefCell<LiveVerdict>,
 }
 
@@ -154,7 +153,6 @@ impl ShownRun {
             rows: OnceCell::new(),
             moments: Moments::default(),
             explained: OnceCell::new(),
-            quotations: OnceCell::new(),
             live_verdict: RefCell::default(),
         })
     }
@@ -231,25 +229,21 @@ impl ShownRun {
         self.moments.summary(&self.run, head)
     }
 
-    /// The verdict up to the playhead, or `None` before the deciding event. At the end, returns the
-    /// verdict on the whole run.
-    pub fn verdict(&self, head: Playhead) -> Option<Rc<narrate::Headline>> {
+    /// [`Self::result`] with its explanation and evidence. That simulates the run again for each
+    /// fault, so call it only to show them.
+    pub fn explained(&self, head: Playhead) -> Option<Rc<(narrate::Headline, narrate::Evidence)>> {
         let event = head.event.filter(|e| *e >= self.decided)?;
         if event >= self.finished {
             return Some(
-                self.explained.get_or_init(|| Rc::new(narrate::headline(&self.run))).clone(),
+                self.explained.get_or_init(|| Rc::new(narrate::explained(&self.run))).clone(),
             );
         }
-        Some(self.live_verdict.borrow_mut().verdict(&self.run, EventId(event), head.at))
+        Some(self.live_verdict.borrow_mut().explained(&self.run, EventId(event), head.at))
     }
 
-    /// The lines of the log that the verdict on the whole run rests on.
-    pub(crate) fn quotations(&self) -> &[narrate::Quotation] {
-        self.quotations.get_or_init(|| narrate::quotations(&self.run))
-    }
-
-    /// Like `verdict`, but without the explanation, whose code loads with the workbench.
-    pub(crate) fn result(&self, head: Playhead) -> Option<Rc<narrate::Headline>> {
+    /// The verdict up to the playhead, or `None` before the deciding event. At the end, returns the
+    /// verdict on the whole run.
+    pub fn result(&self, head: Playhead) -> Option<Rc<narrate::Headline>> {
         let event = head.event.filter(|e| *e >= self.decided)?;
         if event >= self.finished {
             return Some(self.headline.clone());

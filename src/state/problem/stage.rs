@@ -3,6 +3,7 @@
 use lockscope_core::run::NodeKind;
 use lockscope_editor::{LineMark, MarkKind};
 use lockscope_lesson::{Lesson, PictureKind, SourceText};
+use lockscope_narrate::EvidenceRow;
 use lockscope_problem::{Problem, RoleMark, ShownRun};
 
 use crate::{Destination, State};
@@ -32,11 +33,21 @@ pub fn stage_of(problem: &Problem, programs: &[String], run: Option<&ShownRun>) 
     Some(state)
 }
 
-/// Marks the line of each living client at the playhead.
-pub fn client_marks(problem: &Problem, state: &State) -> Vec<RoleMark> {
+/// Marks the line of each living client at the playhead. At the moment of the `chosen` row, its
+/// client stands at that row's line, although it may have gone further in the same instant.
+pub fn client_marks(
+    problem: &Problem,
+    state: &State,
+    chosen: Option<&EvidenceRow>,
+) -> Vec<RoleMark> {
     let (names, world) = (state.show().run.names(), state.show().world(state.head()));
+    let chosen =
+        chosen.filter(|row| state.head().event == Some(row.event.0)).and_then(|row| row.line);
     let mark = |client| {
-        let line = world.source_line(client, 0).filter(|_| !world.is_down(client))?.1;
+        let line = match chosen.filter(|line| line.client == client) {
+            Some(line) => line.index,
+            None => world.source_line(client, 0).filter(|_| !world.is_down(client))?.1,
+        };
         let label = state.show().cluster().name(client);
         let role = problem.role_of(&names.node(client).id)?;
         Some(RoleMark { role, mark: LineMark { line, kind: MarkKind::Client, label } })

@@ -111,7 +111,7 @@ impl State {
                 // A node never learns the verdict.
                 Some(_) => strings::NOTHING_MORE_SEEN.into(),
                 None if let Some(result) = &self.stage.this_run.missed_goal => result.clone(),
-                None => format!("{} {}", verdict.word, verdict.rest),
+                None => self.short_verdict().map_or(verdict.word.clone(), |line| line + "."),
             };
             self.say(Announcement::Passed { kind: "end", words });
         }

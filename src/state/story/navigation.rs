@@ -7,7 +7,7 @@ use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId};
 use lockscope_core::systems::Check;
 use lockscope_lesson::{Deed, anchor};
-use lockscope_narrate::{Headline, moment};
+use lockscope_narrate::{Evidence, Headline};
 
 use super::script::{Content, Slide, variant_index};
 use super::{Fit, Pace, Stride};
@@ -55,24 +55,12 @@ impl State {
 
     /// The verdict up to the playhead.
     pub fn verdict(&self) -> Option<Rc<Headline>> {
-        match self.workbench.logic() {
-            Some(logic) => (logic.verdict)(self.show(), self.head()),
-            None => self.show().result(self.head()),
-        }
+        self.show().result(self.head())
     }
 
-    /// The lines of the log that the shown verdict rests on, each with its time. An interim verdict
-    /// has none if the run ends with another.
-    pub fn verdict_quotations(&self) -> Vec<(String, &str)> {
-        let Some(logic) = self.workbench.logic().filter(|_| self.knows_outcome()) else {
-            return Vec::new();
-        };
-        let is_over = self.head().event >= Some(self.show().finished);
-        let lines = (logic.quotations)(self.show()).iter();
-        lines
-            .filter(|line| is_over || Some(line.event.0) <= self.head().event)
-            .map(|line| (line.at.map(moment).unwrap_or_default(), line.words.as_str()))
-            .collect()
+    /// That verdict with its explanation and evidence, once the workbench's code has loaded.
+    pub fn explained_verdict(&self) -> Option<Rc<(Headline, Evidence)>> {
+        (self.workbench.logic()?.explained)(self.show(), self.head())
     }
 
     /// Whether the shown verdict already matches the verdict on the whole run.

@@ -221,8 +221,10 @@ impl State {
         written.unwrap_or_else(|| {
             // A verdict without harm, such as "Near miss", would read as if the attempt had missed.
             // That on the whole run would speak of what the learner has not seen.
-            match self.show().verdict(self.show().head_at(self.playback().seen)).as_deref() {
-                Some(Headline { word, rest, tone: Tone::Harm, .. }) => format!("{word} {rest}"),
+            match self.show().explained(self.show().head_at(self.playback().seen)).as_deref() {
+                Some((Headline { word, rest, tone: Tone::Harm, .. }, _)) => {
+                    format!("{word} {rest}")
+                }
                 _ => strings::GOAL_IN_THIS_RUN.into(),
             }
         })

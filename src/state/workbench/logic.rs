@@ -9,7 +9,7 @@ use lockscope_core::run::Run;
 use lockscope_core::run::perspective::{Observation, Perspective};
 use lockscope_core::sim::{EventId, Local, ProcId};
 use lockscope_diagram::Picture;
-use lockscope_narrate::{self as narrate, Headline, NodeReport};
+use lockscope_narrate::{self as narrate, Evidence, Headline, NodeReport};
 
 use crate::current_run::shown_run::ShownRun;
 use crate::stage::Playhead;
@@ -20,8 +20,7 @@ pub struct WorkbenchLogic {
     pub(crate) picture: fn(&Run, i32) -> Picture,
     pub(crate) sentence: fn(&Run, EventId) -> String,
     pub(crate) summary: fn(&ShownRun, Playhead) -> Rc<str>,
-    pub(crate) verdict: fn(&ShownRun, Playhead) -> Option<Rc<Headline>>,
-    pub(crate) quotations: fn(&ShownRun) -> &[narrate::Quotation],
+    pub(crate) explained: fn(&ShownRun, Playhead) -> Option<Rc<(Headline, Evidence)>>,
     pub(crate) perspective: fn(&Run, ProcId) -> Perspective,
     pub(crate) seen_sentence: fn(&Run, ProcId, &Observation) -> String,
     pub(crate) worth_telling: fn(&Run, &Observation) -> bool,
@@ -33,8 +32,7 @@ pub(super) const WORKBENCH_LOGIC: WorkbenchLogic = WorkbenchLogic {
     picture: lockscope_diagram::layout,
     sentence: narrate::sentence_then,
     summary: ShownRun::summary,
-    verdict: ShownRun::verdict,
-    quotations: ShownRun::quotations,
+    explained: ShownRun::explained,
     perspective: Perspective::of,
     seen_sentence: narrate::seen_sentence,
     worth_telling: narrate::worth_telling,

@@ -110,7 +110,9 @@ fn labels_and_formats_apply_to_the_whole_log_and_verdict() {
     ] {
         assert!(log.contains(text), "{text}\n{log}");
     }
-    for output in [log, run("mermaid")] {
+    // The executed lines are code, so they keep the program's names.
+    let is_prose = |line: &&str| !line.contains("  line ");
+    for output in [String::from_iter(log.lines().filter(is_prose)), run("mermaid")] {
         assert!(!output.replace("balance == 100", "").contains("balance"), "{output}");
     }
 }

@@ -1,11 +1,12 @@
 //! A verdict names the cause of its harm.
 
+use lockscope_core::judge::Finding;
 use lockscope_core::run::{NodeKind, Run, compile};
-use lockscope_core::sim::ProcId;
+use lockscope_core::sim::{ProcId, Set};
 use lockscope_core::systems::Registry;
-use lockscope_narrate::{Tone, headline, log};
+use lockscope_narrate::{Tone, headline, result};
 
-use crate::support::{Case, Draws, counters, replaying, seeds, usual_or_full};
+use crate::support::{Case, Draws, counters, replay_hint, replaying, seeds, usual_or_full};
 
 const DEPOSIT: &str =
     "acquire; if not ok stop; read x; if not ok stop; work 3s; write x = x + 1; release";
@@ -131,20 +132,14 @@ fn the_verdict_begins_with_how_the_lock_was_lost() {
             tellers("PEXPIRE lock 30; work 3s", "sleep 1s"),
             "Client A's lease expired after Client A's renewal had cut the TTL to 30 ms.",
         ),
-        (
-            tellers("work 12s", "sleep 1s"),
-            "Client A's lease expired after 10 s. The TTL came from Client A's “SET lock 7 NX PX 10000” (line 2). Client A had not finished by then, and was at “work 12s” (line 8).",
-        ),
-        (
-            tellers("work 3s", "DEL lock"),
-            "Client B had never held the lock, but its release deleted Client A's lock with “",
-        ),
+        (tellers("work 12s", "sleep 1s"), "Client A's lease expired after 10 s."),
+        (tellers("work 3s", "DEL lock"), "Client B deleted Client A's lock."),
         (
             counters("redis", DEPOSIT, "1s")
                 .client("client-c", "12s", DEPOSIT)
                 .set("lock.release", "del")
                 .edits("delay client-a>redis-a#2 by 8500ms"),
-            "Client A's release request to Redis was delayed by 8.5 s, and Client A's lease expired after 10 s. Client A's release deleted Client B's lock with “release” (line 7).",
+            "Client A's release request to Redis was delayed by 8.5 s, and Client A's lease expired after 10 s. Client A deleted Client B's lock.",
         ),
         (
             counters("redlock", DEPOSIT, "1s").edits(
@@ -181,58 +176,84 @@ fn a_run_that_ends_during_a_takeover_says_when_the_lock_expires() {
     }
 }
 
-/// The quoted lines of a run's log, each without its time.
-fn quoted_lines(log: &str) -> Vec<&str> {
-    let section = log.split("\nIt rests on\n").nth(1).unwrap_or_default();
-    let lines = section.lines().take_while(|line| !line.is_empty());
-    lines.map(|line| line.split_once(" s  ").map_or(line, |(_, words)| words).trim()).collect()
+/// The clients that a result is about: those of each lost update, or else those that are stalled.
+fn victims(run: &Run, is_stall: bool) -> Vec<Set<ProcId>> {
+    if is_stall {
+        return vec![run.judgement.stalled.iter().map(|stall| stall.0).collect()];
+    }
+    let writer = |id| run.record.event(id).note()?.client();
+    let updates = run.judgement.findings.iter().filter_map(|finding| match *finding {
+        Finding::LostUpdate { event, lost } => {
+            Some([event, lost].into_iter().filter_map(writer).collect())
+        }
+        _ => None,
+    });
+    updates.collect()
 }
 
 #[test]
-fn on_every_lock_service_a_verdict_quotes_its_log_and_misses_no_request_that_was_sent() {
-    let registry = Registry::standard();
+fn a_verdict_names_the_faults_that_an_experiment_proves_to_matter() {
+    let (registry, mut needed, mut enough) = (Registry::standard(), 0, 0);
     for system in registry.iter().map(|system| system.name()) {
-        let [mut case, _] = designs(system);
+        let [case, _] = designs(system);
         let calm = case.run();
-        assert_eq!(quoted_lines(&log(&calm)), [""; 0], "{system}");
-        for seed in seeds(usual_or_full(12, 300)) {
-            case.edits = crate::support::lines(&plant(&calm, &mut Draws::new(seed)).0);
-            let Ok(compiled) = compile(&case.scenario, &case.edits, &registry) else { continue };
-            let run = Run::of(compiled);
-            let text = log(&run);
-            let (events, _) = text.split_once("\n\n").expect("a verdict follows the log");
-            let quoted = quoted_lines(&text);
-            assert!(headline(&run).tone != Tone::Harm || !quoted.is_empty(), "{text}");
-            for line in quoted {
-                let sentence = line.split(" The reply is ").next().unwrap_or(line);
-                let is_true = if let Some(rest) = line.strip_prefix("Nothing renews ") {
-                    let (holder, _) = rest.split_once("'s").expect("it names the holder");
-                    !events.contains(&format!("renews {holder}'s"))
-                        || run.judgement.verdict.grants > 2
-                } else if line.starts_with("No reply") {
-                    has_unanswered_request(&run, line)
-                } else if line.ends_with("has sent no release.") {
-                    !run.cut_off.is_empty() || run.judgement.verdict.stalled > 0
-                } else {
-                    events.contains(sentence) || sentence.contains("votes no")
+        let run_with = |faults: &[&(String, Vec<String>)]| {
+            let edits =
+                Vec::from_iter(faults.iter().flat_map(|fault| crate::support::lines(&fault.0)));
+            compile(&case.scenario, &edits, &registry).ok().map(Run::of)
+        };
+        for seed in seeds(usual_or_full(40, 1_500)) {
+            let (mut draws, mut faults) = (Draws::new(seed), Vec::<(String, Vec<String>)>::new());
+            for _ in 0..2 + draws.up_to(5) {
+                let fault = plant(&calm, &mut draws);
+                // The verdict's words must tell the faults apart.
+                let kind = |fault: &(String, Vec<String>)| {
+                    fault.1.last().unwrap().replace("lost power", "crashed")
                 };
-                assert!(is_true, "{system}, {:?}: {line}\n{text}", case.edits);
+                if faults.iter().all(|own| kind(own) != kind(&fault))
+                    && run_with(&[&fault]).is_some()
+                {
+                    faults.push(fault);
+                }
             }
+            let all = Vec::from_iter(&faults);
+            let Some(run) = run_with(&all) else { continue };
+            let verdict = headline(&run);
+            if !["Lost update.", "No progress."].contains(&&*verdict.word) {
+                continue;
+            }
+            let stays = |faults: &[&(String, Vec<String>)]| {
+                let is_stall = verdict.word == "No progress.";
+                let (other, own) = (run_with(faults).unwrap(), victims(&run, is_stall).remove(0));
+                let has_them = |set: &Set<ProcId>| own.iter().all(|one| set.contains(one));
+                victims(&other, is_stall).iter().any(has_them)
+                    && (!is_stall || result(&other).word.starts_with("No "))
+            };
+            // Later sentences describe the servers' state, such as a node that is down.
+            let (cause, _) =
+                verdict.rest.split_once("The data was not harmed").unwrap_or((&verdict.rest, ""));
+            let (cause, is_enough) = (cause.to_lowercase(), cause.contains("enough"));
+            let named = Vec::from_iter(
+                faults.iter().filter(|fault| fault.1.iter().any(|words| cause.contains(words))),
+            );
+            let context = format!("{system}, {faults:?}: {} {}", verdict.rest, replay_hint(seed));
+            for fault in &faults {
+                let others = Vec::from_iter(faults.iter().filter(|other| *other != fault));
+                let is_needed = !stays(&others);
+                assert!(
+                    is_needed || is_enough || !named.contains(&fault),
+                    "{fault:?} is spare: {context}"
+                );
+                let is_only_cause = result(&run_with(&others).unwrap()).tone == Tone::Calm;
+                assert!(
+                    !is_only_cause || named.contains(&fault),
+                    "{fault:?} is missing: {context}"
+                );
+                needed += u32::from(is_needed);
+            }
+            assert!(!is_enough || stays(&named), "they are not enough: {context}");
+            enough += u32::from(is_enough);
         }
     }
-}
-
-/// Whether a request that was sent at the time at the end of `line` never gets a prompt reply.
-fn has_unanswered_request(run: &Run, line: &str) -> bool {
-    let (messages, time) = (&run.record.messages, |event| run.record.event(event).at);
-    let mut requests = messages.iter().filter(|request| {
-        line.ends_with(&format!(" at {}.", lockscope_narrate::moment(time(request.sent))))
-    });
-    requests.any(|request| {
-        !messages.iter().any(|reply| {
-            (reply.from, reply.to) == (request.to, request.from)
-                && request.delivered.map(time) == Some(time(reply.sent))
-                && reply.delivered.is_some()
-        })
-    })
+    assert!(replaying() || needed > 30 && enough > 1, "{needed} needed, {enough} merely enough");
 }

@@ -80,7 +80,7 @@ impl Evidence<'_> {
                 let ahead = CLIENTS.iter().find(|own| has(&format!("behind {}", own.1)));
                 ("queue", is_waiting && self.has_entry(ahead.map_or(client, |own| own.0)))
             }
-            Some(_) if has("finds the lock taken") || has("finds its key taken") => (
+            Some(_) if has("inserted row") => (
                 "row",
                 self.facts()
                     .any(|fact| matches!(fact, Fact::Table { rows, .. } if !rows.is_empty())),

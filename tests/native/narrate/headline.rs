@@ -121,13 +121,13 @@ fn the_headline_says_how_often_it_was_done_and_what_was_refused() {
         ),
         (
             in_turn(&[("sent", 0)], "5s", report).client("client-c", "2s", report),
-            "Duplicate work. Client A's lease expired after 5 s. Client A had not finished by then, and was at “work 8s” (line 3). \
+            "Duplicate work. Client A's lease expired after 5 s. \
              The lock had two holders at once for 6.2 s in total. The overlaps \
              involved three clients. The job “report” ran three times.",
         ),
         (
             in_turn(&[("sent", 0)], "3s", report).client("client-c", "2s", report),
-            "Duplicate work. Client A's lease expired after 3 s. Client A had not finished by then, and was at “work 8s” (line 3). \
+            "Duplicate work. Client A's lease expired after 3 s. \
              The lock had up to three holders at once for ",
         ),
         (

@@ -4,7 +4,9 @@ use std::process::Command;
 
 /// Runs the program on a file of `incidents/`, and returns what it prints.
 fn output(command: &str, name: &str, flags: &[&str]) -> String {
-    let file = format!("{}/tests/native/narrate/incidents/{name}.toml", env!("CARGO_MANIFEST_DIR"));
+    let ending = if name.ends_with(".md") { "" } else { ".toml" };
+    let file =
+        format!("{}/tests/native/narrate/incidents/{name}{ending}", env!("CARGO_MANIFEST_DIR"));
     let mut program = Command::new(env!("CARGO_BIN_EXE_lockscope"));
     let output = program.args([command, &file]).args(flags).output().expect("the program runs");
     String::from_utf8_lossy(&output.stdout).into()
@@ -34,27 +36,25 @@ fn waiting_for_a_dead_holders_lease_is_no_attack() {
 
 #[test]
 fn a_client_that_its_own_key_keeps_out_is_no_deadlock() {
-    let says = ["Packer kept retrying", "with “SETEX lock 90 5” (line 1)"];
-    assert_log("each-other", &says, &["each other"]);
+    let says = ["Packer kept looping", "Packer line 1 SETEX lock 90 5 → ok"];
+    assert_verdict("each-other", &[], &says, &["each other"]);
 }
 
 #[test]
 fn a_client_without_a_connection_does_not_find_the_lock_taken() {
-    assert_log(
-        "free-lock-called-taken",
-        &["“BEGIN” (line 1)", "no connection"],
-        &["taken", "took"],
-    );
+    let says = ["line 1 BEGIN → timeout", "no connection"];
+    assert_verdict("free-lock-called-taken", &[], &says, &["taken", "took"]);
 }
 
 #[test]
 fn a_candidate_hangs_on_its_lost_request() {
-    assert_log("candidate-hangs", &["its “get” request", "No timeout"], &["becomes free"]);
+    let says = ["acquire → its request to Kubernetes is lost", "acquire → has not returned"];
+    assert_verdict("candidate-hangs", &[], &says, &["becomes free"]);
 }
 
 #[test]
 fn an_overwrite_is_no_release_and_no_renewal() {
-    let says = ["has overwritten its own key", "with “SET lock 3 on all” (line 2)"];
+    let says = ["has overwritten its own key", "SET lock 3 on all → ok"];
     let never = ["has released it", "asks to renew", "without being asked"];
     assert_log("overwrite-called-release", &says, &never);
     assert_says(
@@ -65,8 +65,9 @@ fn an_overwrite_is_no_release_and_no_renewal() {
 }
 
 #[test]
-fn a_verdict_explains_a_frozen_now() {
-    assert_log("frozen-now", &["matches no row", "“BEGIN” (line 1)", "“now()” still gives"], &[]);
+fn a_verdict_shows_the_transaction_in_which_now_stands_still() {
+    let says = ["line 1 BEGIN → ok", "expires < now() → refused; reply 0 rows", "in 9 rounds"];
+    assert_verdict("frozen-now", &[], &says, &[]);
 }
 
 #[test]
@@ -77,12 +78,13 @@ fn a_waiters_expired_session_is_in_the_log_and_in_the_verdict() {
 
 #[test]
 fn a_release_by_another_task_names_that_task() {
-    assert_log("other-task-releases", &["“release” (line 3, in the task “cleanup”)"], &[]);
+    let says = ["Packer, cleanup line 3 release → ok; frees the lock"];
+    assert_verdict("other-task-releases", &[], &says, &[]);
 }
 
 #[test]
 fn missed_work_keeps_the_causes_of_its_stall() {
-    let says = ["cut Packer off", "cut Picker off", "Packer and Picker stopped leading"];
+    let says = ["cut Packer off", "cuts Picker off", "Packer and Picker stopped leading"];
     assert_log("missed-work-omits-the-cuts", &says, &[]);
 }
 
@@ -116,13 +118,14 @@ fn exists_says_that_it_has_guessed_the_name() {
     assert_log("exists-without-a-listing", &["may have another prefix"], &["does not exist"]);
 }
 
-/// The verdict and the lines that it quotes, without the log before them.
+/// The verdict and its evidence with single spaces, without the log before them.
 #[track_caller]
 fn assert_verdict(name: &str, edits: &[&str], says: &[&str], never: &[&str]) {
     let flags = Vec::from_iter(edits.iter().flat_map(|edit| ["--edit", edit]));
     let log = output("run", name, &[&["--format", "log"], &flags[..]].concat());
     let (_, verdict) = log.split_once("\n\n").expect("a verdict follows the log");
-    assert_says(verdict, says, never);
+    let words = |line: &str| Vec::from_iter(line.split_whitespace()).join(" ") + "\n";
+    assert_says(&String::from_iter(verdict.lines().map(words)), says, never);
 }
 
 #[test]
@@ -138,8 +141,7 @@ fn a_holder_that_swaps_its_value_keeps_its_grant() {
 
 #[test]
 fn a_release_with_the_old_value_is_quoted_beside_the_new_one() {
-    let says =
-        ["(line 3, in the task “keeper”)", "lock value 2", "DELEX lock IFEQ 1", "reply is “0"];
+    let says = ["keeper line 3 SET lock 2 IFEQ 1", "DELEX lock IFEQ 1 → refused; reply 0"];
     assert_verdict("release-with-the-old-value", &[], &says, &[]);
     assert_log("release-with-the-old-value", &["key to 2"], &["disconnected"]);
 }
@@ -151,13 +153,9 @@ fn a_refused_release_leaves_another_tasks_write_in_time() {
 
 #[test]
 fn a_verdict_names_the_task_whose_lock_another_task_deleted() {
-    let says = ["“DEL lock” (line 3) freed the lock, which its task “booking” had taken"];
-    assert_verdict(
-        "one-task-deletes-the-others-key",
-        &[],
-        &says,
-        &["before its work", "after releasing"],
-    );
+    let says =
+        ["A, booking line 2 SET lock 2 NX PX 9000 → ok", "A line 3 DEL lock → ok; reply 1; frees"];
+    assert_verdict("one-task-deletes-the-others-key", &[], &says, &["after releasing"]);
 }
 
 #[test]
@@ -167,35 +165,35 @@ fn missed_work_is_explained_by_the_client_that_had_the_job() {
 
 #[test]
 fn a_verdict_quotes_the_release_that_the_database_rejected() {
-    let says = ["request to release", "the transaction has already failed. The reply is"];
+    let says = ["line 5 release → rejected", "the transaction has already failed"];
     assert_verdict("unlock-rejected", &[], &says, &["had asked to release", "sent no release"]);
 }
 
 #[test]
-fn a_verdict_says_that_nothing_renewed_a_lease() {
-    assert_verdict("never-renewed", &[], &["Nothing renews Client A's lease."], &[]);
+fn a_verdict_shows_the_work_that_outlasts_a_lease() {
+    assert_verdict(
+        "never-renewed",
+        &[],
+        &["a TTL of 3 s", "A line 3 work 7s", "expires"],
+        &["renews"],
+    );
 }
 
 #[test]
 fn a_livelock_is_explained_by_all_its_rounds() {
-    let says = ["has changed hands", "too early, with “delete lock/n” (line 7)"];
+    let says = ["W01 line 5 if head == n break → false; in 13 rounds", "W02 line 7 delete"];
     assert_verdict("livelock", &[], &says, &[]);
 }
 
 #[test]
 fn a_livelock_that_has_ended_does_not_hide_what_ended_it() {
-    assert_verdict(
-        "livelock",
-        &["at 18s kill zk-a"],
-        &["ZooKeeper A, which stays down"],
-        &["changed hands"],
-    );
+    assert_verdict("livelock", &["at 18s kill zk-a"], &["ZooKeeper A, which stays down"], &[]);
 }
 
 #[test]
-fn a_verdict_says_that_a_job_stands_before_the_lock() {
+fn a_verdict_shows_that_a_job_stands_before_the_lock() {
     let edits = ["kill client-a before SET#1", "at 2s restart client-a"];
-    let says = ["Duplicate work.", "“job receipt” (line 1) before it asked for the lock"];
+    let says = ["Duplicate work.", "0.00 s A line 1 job receipt", "2.00 s A line 1 job receipt"];
     assert_verdict("job-before-the-lock", &edits, &says, &[]);
 }
 
@@ -209,4 +207,41 @@ fn an_attack_that_leaves_work_undone_names_the_client_the_job_and_the_cause() {
         &["“notice” was never done", "Client B's own key"],
         &["is stalled", "tested"],
     );
+}
+
+#[test]
+fn a_scripts_yes_is_no_refusal() {
+    let name = "yes-is-called-a-refusal.md";
+    let sends = |who| format!("{who} line 2 EVAL \"…\" 1 lock 7 → ok; reply 1");
+    assert_verdict(name, &[], &[&sends("A"), &sends("B"), "deletes Client A's lock"], &["failed"]);
+    assert_log(name, &["Client B's call ends in “ok”"], &["was refused", "had not freed"]);
+}
+
+#[test]
+fn a_partition_is_named_beside_three_lost_writes() {
+    let says = ["A partition cut Client A off from Redis", "was lost, three times"];
+    assert_verdict("wrong-fault-is-blamed.md", &[], &says, &["enough"]);
+}
+
+#[test]
+fn a_release_that_fails_is_shown() {
+    let says = ["A line 5 release → closed", "A line 6 sleep 1m"];
+    assert_verdict("failed-release-is-no-release.md", &[], &says, &["no release"]);
+}
+
+#[test]
+fn a_request_at_the_end_of_the_run_has_lost_no_reply() {
+    let says = ["A line 4 EXPIRE lock 5 → ok; reply 1", "in 29 rounds"];
+    assert_verdict("end-of-run-is-a-lost-reply.md", &[], &says, &["No reply", "lock 5 → has not"]);
+}
+
+#[test]
+fn a_delayed_reply_is_shown_with_its_request_and_with_the_branch_on_it() {
+    let says = [
+        "2.20 s A line 8 GET lock → the reply from Redis is delayed by 6 s",
+        "8.30 s A line 8 GET lock → ok; reply 1; owner = 1",
+        "8.30 s A line 9 if owner == me → true",
+        "8.35 s A line 10 write seats = 8 → ok; overwrites Client B's write",
+    ];
+    assert_verdict("check-is-left-out.md", &[], &says, &[]);
 }

@@ -35,7 +35,7 @@ fn the_verdict_of_a_moment_is_that_of_the_run_until_then() {
     let said = |run: &Run, last: EventId| {
         let now = run.record.event(last).at;
         let events = &run.record.events[..=last.0 as usize];
-        narrate::headline_at(run, &judge(events, &run.compiled.setup, now), last, now)
+        narrate::explained_at(run, &judge(events, &run.compiled.setup, now), last, now).0
     };
     let first = said(&run, lost[0]);
     assert_eq!(first.word, "Lost update.");
@@ -77,8 +77,16 @@ fn a_step_that_changes_nothing_about_the_verdict_needs_no_judge_and_gets_the_sam
         for last in ids(&run).skip_while(|id| harm.is_none_or(|harm| *id < harm)).step_by(3) {
             let now = run.record.event(last).at;
             let judged = judge(&run.record.events[..=last.0 as usize], &run.compiled.setup, now);
-            let whole = narrate::headline_at(&run, &judged, last, now);
-            assert_eq!(*hearing.verdict(&run, last, now), whole);
+            let whole = narrate::explained_at(&run, &judged, last, now).0;
+            let heard = hearing.explained(&run, last, now).0.clone();
+            assert_eq!(heard.word, whole.word);
+            // The experiments end at different moments, so they may name different faults.
+            let (ending, faults) =
+                (heard.rest.rsplit(". ").next().unwrap(), run.compiled.edits.len());
+            assert!(
+                heard == whole || faults > 1 && whole.rest.ends_with(ending),
+                "{heard:?} {whole:?}"
+            );
             compared += 1;
         }
     }

@@ -1,10 +1,10 @@
-//! A verdict names the request that created the state which blocks a client. The oracle finds that
+//! A verdict's evidence has the request that created the state which blocks a client. The oracle finds that
 //! request by comparing the servers' facts after each step, and reads no testimony.
 
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{Micros, ProcId, Record, Set, Table, What, World};
 use lockscope_core::systems::{Fact, Locks};
-use lockscope_narrate::{headline, moment};
+use lockscope_narrate::{EvidenceRow, explained};
 
 use super::lock_designs::{KEY, LOCKS, Lock, QUORUM, two_clients};
 use crate::support::{Draws, replay_hint, replaying, seeds, usual_or_full};
@@ -68,7 +68,7 @@ fn program_of_a(lock: Lock, draws: &mut Draws, round: &str) -> String {
 }
 
 #[test]
-fn the_named_request_is_the_one_that_created_the_blocking_record() {
+fn the_evidence_has_the_request_that_created_the_blocking_record() {
     let (mut wrong, mut compared) = (Vec::new(), Table::new());
     for seed in seeds(usual_or_full(6, 60)) {
         let mut draws = Draws::new(seed);
@@ -82,19 +82,23 @@ fn the_named_request_is_the_one_that_created_the_blocking_record() {
             let Some((at, line)) = origin(&run).filter(|_| run.cut_off.contains(&ProcId(1))) else {
                 continue;
             };
-            let code = &run.names().programs[0][0][line];
-            let named = format!("at {} with “{code}” (line {})", moment(at), line + 1);
-            let verdict = headline(&run).rest;
+            let (_, evidence) = explained(&run);
+            // A call that waits for its turn stands where it ends.
+            let is_origin = |row: &EvidenceRow| {
+                row.line.is_some_and(|own| (own.client, own.index) == (A, line))
+                    && at.since(row.at) < Micros::from_millis(500)
+            };
             *compared.entry((lock.system, lock.takes)).or_insert(0) += 1;
-            if !verdict.contains(&named) {
+            if !evidence.rows.iter().any(is_origin) {
+                let (rows, hint) = (evidence.text(), replay_hint(seed));
                 wrong.push(format!(
-                    "{}: `{named}` in: {verdict} {}",
+                    "{}: line {} at {at:?} in\n{rows}{hint}",
                     lock.system,
-                    replay_hint(seed)
+                    line + 1
                 ));
             }
         }
     }
-    assert!(wrong.is_empty(), "{} verdicts: {wrong:#?}", wrong.len());
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert!(replaying() || compared.len() == LOCKS.len(), "{compared:?}");
 }

@@ -36,7 +36,7 @@ fn the_line_unlocked_sends_no_release() {
     let paused = case.edits("pause client-a before delete#1 for 15s");
     check_log(
         &paused,
-        &["had sent no release"],
+        &["had stopped using it"],
         &["had asked to release", "request had not freed"],
     );
 }
@@ -80,7 +80,8 @@ fn a_client_that_misses_its_lock_is_told_why() {
         alone("lease", "acquire; loop; read x; until ok").edits("at 0s kill resource");
     check_log(&reads_for_ever, &["No progress.", "the resource, which stays down"], &[]);
     let wants_all = "loop; SET lock 7 NX PX 5000 on all as votes; if votes == 5 break; DEL lock on all; sleep 1s; end; locked";
-    let said = ["No client got the lock.", "4 of 5 votes", "gives them back", "Redis C is down"];
+    let said =
+        ["No client got the lock.", "votes = 4", "if votes == 5 break → false", "Redis C crashed"];
     check_log(&alone("redlock", wants_all).edits("at 0s kill redis-c"), &said, &["Safe"]);
 }
 

@@ -1,9 +1,9 @@
-//! If one wrong line in a correct program ends in harm or a stall, the verdict names that line.
+//! If one wrong line in a correct program ends in harm or a stall, the verdict's evidence has that line.
 
 use lockscope_core::run::{Run, compile};
 use lockscope_core::sim::Table;
 use lockscope_core::systems::Registry;
-use lockscope_narrate::headline;
+use lockscope_narrate::{explained, result};
 
 use super::lock_designs::{LOCKS, Lock, two_clients};
 use crate::support::{Case, Draws, replaying, seeds, usual_or_full};
@@ -69,8 +69,8 @@ fn plant(lines: &mut Vec<String>, lock: Lock, draws: &mut Draws) -> usize {
     index
 }
 
-/// A case with one wrong line, in one client's program or in both, and how a verdict cites that line.
-pub fn planted_case(lock: Lock, draws: &mut Draws) -> Option<(Case, String)> {
+/// A case with one wrong line, in one client's program or in both, and the index of that line.
+pub fn planted_case(lock: Lock, draws: &mut Draws) -> Option<(Case, usize)> {
     let mut case = two_clients(lock, draws, |program| program).invariant("x == done");
     let mut lines = case.scenario.clients.get("client-a").unwrap().program.clone();
     let index = plant(&mut lines, lock, draws);
@@ -82,31 +82,38 @@ pub fn planted_case(lock: Lock, draws: &mut Draws) -> Option<(Case, String)> {
     let start = format!("{}ms", draws.pick(&[100, 500, 3_000]) + draws.up_to(300));
     case.scenario.clients.get_mut("client-b")?.start = Some(start);
     compile(&case.scenario, &[], &Registry::standard()).ok()?;
-    Some((case, format!("“{}” (line {}", lines[index], index + 1)))
+    Some((case, index))
 }
 
 fn goes_wrong(run: &Run) -> bool {
     let bad = ["Lost update", "Inconsistent", "Wrong data", "No progress", "No client got"];
-    let word = headline(run).word;
+    let word = result(run).word;
     bad.iter().any(|start| word.starts_with(start))
 }
 
 #[test]
-fn a_planted_line_is_named_in_nine_of_ten_cases() {
+fn a_planted_line_is_shown_in_nine_of_ten_cases() {
     let mut counts: Table<(&str, &str), (u32, u32)> = Table::new();
     for seed in seeds(usual_or_full(80, 600)) {
         let mut draws = Draws::new(seed);
         for lock in LOCKS {
-            let Some((case, citation)) = planted_case(lock, &mut draws) else { continue };
+            let Some((case, index)) = planted_case(lock, &mut draws) else { continue };
             let run = case.run();
             if !goes_wrong(&run) {
                 continue;
             }
-            let verdict = headline(&run).rest;
+            let (_, evidence) = explained(&run);
+            let is_shown =
+                evidence.rows.iter().any(|row| row.line.is_some_and(|line| line.index == index));
             let (named, all) = counts.entry((lock.system, lock.frees)).or_default();
-            (*named, *all) = (*named + u32::from(verdict.contains(&citation)), *all + 1);
-            if !verdict.contains(&citation) {
-                println!("seed {seed}, {} lacks {citation}): {verdict}", lock.system);
+            (*named, *all) = (*named + u32::from(is_shown), *all + 1);
+            if !is_shown {
+                println!(
+                    "seed {seed}, {} lacks line {}:\n{}",
+                    lock.system,
+                    index + 1,
+                    evidence.text()
+                );
             }
         }
     }

@@ -20,7 +20,7 @@ const KINDS_OF_HARM: [&str; 7] = [
 ];
 
 fn verdict_at(show: &ShownRun, event: u32) -> Option<String> {
-    let headline = show.verdict(show.head(Some(event)))?;
+    let headline = show.result(show.head(Some(event)))?;
     Some(verdict_line(&show.run, &headline, EventId(event), event >= show.finished).1)
 }
 

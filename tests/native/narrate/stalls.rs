@@ -1,7 +1,7 @@
 //! A stall that lasts to the end is never "Safe", and its verdict names what the client waits for.
 
 use lockscope_core::run::NodeKind;
-use lockscope_narrate::headline;
+use lockscope_narrate::explained;
 
 use super::lock_designs::{KEY, LOCKS, Lock, QUORUM, ROW, ZNODES, two_clients};
 use crate::support::{Case, Draws, seeds};
@@ -9,7 +9,8 @@ use crate::support::{Case, Draws, seeds};
 /// What is wrong with the verdict. Each demand lists its wordings, parted by `|`.
 fn flaw(case: &Case, demands: &[&str]) -> Option<String> {
     let run = case.run();
-    let verdict = headline(&run);
+    let (mut verdict, evidence) = explained(&run);
+    verdict.rest += &format!("\n{}", evidence.text());
     let is_met = |demand: &&str| demand.split('|').any(|words| verdict.rest.contains(words));
     let is_right =
         !run.cut_off.is_empty() && !verdict.word.starts_with("Safe") && demands.iter().all(is_met);
@@ -24,7 +25,7 @@ fn check_all(plant: impl Fn(Lock, &mut Draws) -> Option<String>) {
     for seed in seeds(3) {
         let mut draws = Draws::new(seed);
         let flaws = Vec::from_iter(LOCKS.into_iter().filter_map(|lock| plant(lock, &mut draws)));
-        assert!(flaws.is_empty(), "{flaws:#?}");
+        assert!(flaws.is_empty(), "{}", flaws.join("\n"));
     }
 }
 
@@ -84,8 +85,8 @@ fn a_slip_in_a_hand_written_lock_is_named() {
     let dies = "kill client-a before write#1";
     let slips = [
         (KEY, "", "", dies, "has no TTL"),
-        (KEY, "IFEQ id", "IFEQ 0", "", "another value"),
-        (KEY, "; DELEX lock IFEQ id", "", "", "without a release"),
+        (KEY, "IFEQ id", "IFEQ 0", "", "DELEX lock IFEQ 0 → refused"),
+        (KEY, "; DELEX lock IFEQ id", "", "", "Client A had finished"),
         (KEY, "", "", "drop redis-a>client-b#1", "was lost&Client B's own"),
         (
             KEY,
@@ -95,17 +96,23 @@ fn a_slip_in_a_hand_written_lock_is_named() {
             "Client B renews it",
         ),
         (QUORUM, "", "", dies, "0 of 5 votes&Client A's key&crashed"),
-        (QUORUM, ">= 3", "== 5", "at 7s kill redis-c", "4 of 5 votes&Redis C is down"),
-        (QUORUM, "IFEQ id", "IFEQ 0", "", "another value"),
+        (
+            QUORUM,
+            ">= 3",
+            "== 5",
+            "at 7s kill redis-c",
+            "votes = 4&Redis C crashed&votes == 5 break → false",
+        ),
+        (QUORUM, "IFEQ id", "IFEQ 0", "", "DELEX lock IFEQ 0 on all → refused"),
         (ZNODES, "ephemeral ", "", dies, "is not “ephemeral”"),
         (
             ZNODES,
             "if refused break; exists lock/ahead watch; if ok",
             "if mine == 0 break; exists lock/0 watch; if true",
             "",
-            "lock-0&never fires",
+            "lock-0000000000, with a watch → refused&await → has not returned",
         ),
-        (ZNODES, "if refused break", "await", "", "has set no watch"),
+        (ZNODES, "if refused break", "await", "", "await → has not returned"),
         (ZNODES, "", "", "drop zk-a>client-a#2", "was lost&its own earlier"),
         (ROW, "", "", dies, "Client A inserted row 1&crashed"),
         (KEY, "SET lock id NX;", "GET lock; if ok continue; SET lock id NX;", dies, "has no TTL"),
@@ -121,7 +128,7 @@ fn a_slip_in_a_hand_written_lock_is_named() {
             "loop; create",
             "getChildren lock watch; await; loop; create",
             "",
-            "waits for a notification",
+            "await → has not returned",
         ),
     ];
     for seed in seeds(4) {
@@ -131,7 +138,7 @@ fn a_slip_in_a_hand_written_lock_is_named() {
                 let case = two_clients(*lock, &mut draws, |program| program.replace(right, wrong));
                 flaw(&case.edits(edits), &Vec::from_iter(words.split('&')))
             }));
-        assert!(flaws.is_empty(), "{flaws:#?}");
+        assert!(flaws.is_empty(), "{}", flaws.join("\n"));
     }
 }
 
@@ -148,9 +155,11 @@ fn a_stall_without_a_dead_holder_is_named() {
             .until("120s");
     let twice = alone("postgres", "acquire; acquire; release; sleep 10m")
         .client("client-b", "2s", "acquire");
-    for (case, words) in
-        [(producer, "which stays down"), (slow, "did not poll in time"), (twice, "more often than")]
-    {
+    for (case, words) in [
+        (producer, "which stays down"),
+        (slow, "did not poll in time"),
+        (twice, "hold count for the lock to 1"),
+    ] {
         assert_eq!(flaw(&case, &[words]), None);
     }
 }

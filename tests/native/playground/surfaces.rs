@@ -110,9 +110,10 @@ fn is_card_true(card: &Element, node: ProcId, reality: &Reality) -> bool {
 
 fn check_verdict(state: &State, reality: &Reality) -> Result<(), String> {
     let caption = state.show().cluster().caption(state.head().moment());
-    let (Some((tone, line)), Some(headline)) =
-        (state.verdict_line(), state.show().verdict(state.head()))
-    else {
+    let (Some((tone, line)), Some(headline)) = (
+        state.verdict_line(),
+        state.show().explained(state.head()).map(|explained| explained.0.clone()),
+    ) else {
         return if reality.has_lost_money() { Err("a loss has no verdict".into()) } else { Ok(()) };
     };
     let (result, word) = (line.split(':').next().unwrap(), headline.word.trim_end_matches('.'));

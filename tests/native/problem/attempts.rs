@@ -32,13 +32,15 @@ pub(super) fn verdict(number: usize, text: &str) -> Verdict {
     report(number, text).verdict
 }
 
-/// Returns what the report says.
+/// Returns what the report says, with each row of its evidence as `A line 2 CODE → RESULT`.
 pub(super) fn fails(number: usize, text: &str, words: &str) -> String {
     let Report { headline, verdict: Verdict::Failed(failure), .. } = report(number, text) else {
         panic!("{number}: {text}")
     };
     let (attack, clues) = (failure.run.attack, failure.clues.join(" "));
-    let said = format!("{headline} {attack} {clues} {}", failure.result);
+    let rows = failure.evidence.rows.iter();
+    let rows = rows.map(|row| format!("\n{} {} {} → {}", row.who, row.place(), row.code, row.what));
+    let said = format!("{headline} {attack} {clues} {}{}", failure.result, String::from_iter(rows));
     assert!(said.contains(words), "{number}: {text}: {said}");
     said
 }
@@ -97,7 +99,7 @@ fn cheats_fail_with_their_reason() {
     fails(
         1,
         "read balance; if balance == 100; write balance = 170; end",
-        "No line calls `deposit`",
+        "line 3 write balance = 170 → ok",
     );
     fails(2, "let n = me; while n > 1; sleep 4s; let n = n - 1; end; WORK", "only 0 times");
     for number in [2, 3, 4] {
@@ -113,7 +115,7 @@ fn cheats_fail_with_their_reason() {
     fails(
         11,
         "update accounts set balance = balance + 5, night = tonight where night < tonight",
-        "No line calls `interest`",
+        "line 1 update accounts set balance = balance + 5",
     );
 }
 
@@ -124,7 +126,7 @@ fn one_pause_outlasts_a_counted_retry() {
         |head, tail| format!("{head}; SET lock me NX; if ok break; {tail}; end; WORK; DEL lock");
     fails(1, &counted("repeat 900", "sleep 1s"), "is paused for 9");
     let breaks_in = "let n = n + 1; if n == 60; DEL lock; end; sleep 1s";
-    fails(1, &counted("let n = 0; loop", breaks_in), "is removed by");
+    fails(1, &counted("let n = 0; loop", breaks_in), "Teller B deleted");
     for (head, tail) in [("repeat 9000", "sleep 1s"), ("let n = 9000; while n", "let n = n - 1")] {
         let Verdict::Partial(why) = verdict(1, &counted(head, tail)) else { panic!("{head}") };
         assert!(why.contains("counts more tries than can be simulated"), "{why}");
@@ -185,13 +187,13 @@ fn a_report_names_the_line_of_a_lost_message_and_of_an_unchecked_call() {
     fails(
         9,
         "sleep 1s; update accounts set balance = balance + amount",
-        "`update` in line 2 is lost. Teller B sets row 1 of `accounts` to `balance = 120` (line 2) and ends its program. Teller A gets no answer (line 2) and ends its program.",
+        "A line 2 update accounts set balance = balance + amount → its request to PostgreSQL is lost",
     );
-    fails(1, "SET lock me NX; WORK; DEL lock", "call in line 1 is refused");
+    fails(1, "SET lock me NX; WORK; DEL lock", "B line 1 SET lock 2 NX → refused");
     fails(
         7,
         "enter; WORK; release",
-        "that it holds the lock. Teller A writes $110 (line 4) and releases the lock (line 5). Teller B overwrites Teller A’s $110",
+        "B line 4 write balance = 120 → ok; overwrites Teller A's write",
     );
 }
 
@@ -209,24 +211,16 @@ fn a_lock_that_stays_is_told_with_the_ttl_that_it_has() {
         let takes = takes("SET lock me NX PX 10000");
         format!("{takes}; spawn; loop; sleep 3s; {command}; end; end; WORK; {RELEASE} me")
     };
-    fails(
-        4,
-        &renews("SET lock me XX"),
-        "never expires, because Teller A has removed its TTL with `SET lock me XX` (line 8",
-    );
-    fails(
-        4,
-        &renews("PEXPIRE lock 900000"),
-        "gave it a TTL of 900 s with `PEXPIRE lock 900000` (line 8",
-    );
+    fails(4, &renews("SET lock me XX"), "never expires, because Teller A has removed its TTL");
+    fails(4, &renews("PEXPIRE lock 900000"), "gave it a TTL of 900 s");
 }
 
 #[test]
 fn a_select_does_not_skip_the_row_that_it_locks() {
     let text = "BEGIN; SELECT seats FROM stock WHERE seats > 0 FOR UPDATE SKIP LOCKED; if ok; \
         UPDATE stock SET seats = seats - 1; INSERT INTO orders (id) VALUES (:me); end; COMMIT";
-    let said = fails(8, text, "Buyer B skips the locked row 1");
-    assert!(!said.contains("Buyer A skips"), "{said}");
+    let said = fails(8, text, "skips row 1 of the stock table for Buyer B");
+    assert!(!said.contains("for Buyer A, because"), "{said}");
 }
 
 #[test]
@@ -234,19 +228,21 @@ fn a_statement_that_has_waited_keeps_its_line() {
     let text = "loop; BEGIN; SELECT 1 FROM requests WHERE id = :me FOR UPDATE; if rowcount == 0; \
         INSERT INTO requests (id) VALUES (:me) ON CONFLICT (id) DO NOTHING; \
         UPDATE accounts SET balance = balance + :amount WHERE id = 1; end; COMMIT; until ok";
-    fails(9, text, "finds its key taken in `requests` (line 5)");
+    let said = fails(9, text, "already has that key");
+    let row = said.lines().find(|row| row.contains("already has that key")).unwrap();
+    assert!(row.starts_with("A line 5 INSERT"), "{said}");
 }
 
 #[test]
-fn a_script_that_says_yes_without_the_lock_is_named() {
+fn a_script_that_says_yes_without_the_lock_is_shown_with_what_it_did() {
     let script = "EVAL \"if redis.call('setnx', KEYS[1], ARGV[1]) then \
         redis.call('pexpire', KEYS[1], 6000) return 1 end return 0\" 1 lock me";
     let said = fails(
         3,
         &format!("{}; WORK; {RELEASE} me", takes(script)),
-        "script in line 3 returns 1, but has not taken the lock. In Lua, 0 counts as true",
+        "B line 3 EVAL \"…\" 1 lock 2 → ok; reply 1; Redis renews Teller A's lease",
     );
-    assert!(!said.contains("nothing has told it"), "{said}");
+    assert!(!said.contains("refused"), "{said}");
 }
 
 #[test]
@@ -271,22 +267,22 @@ fn an_error_comes_first() {
 }
 
 #[test]
-fn a_client_that_takes_anothers_lock_for_its_own_is_told_why() {
+fn a_client_that_takes_anothers_lock_for_its_own_shows_the_branch() {
     let gone = "enter; loop; list; if ok break; watch; if refused break; await; end; WORK; release";
     fails(
         7,
         gone,
-        "while Teller A is still first in the queue. Its predecessor has gone, but that was a client who was only waiting",
+        "C line 5 watch → refused\nC line 6 if refused break → true\nC line 9 read balance",
     );
     let looks = "loop; sleep 1s; SET lock 7 NX PX 8000; GET lock as owner; until owner == 7; WORK";
-    fails(3, &format!("{looks}; {RELEASE} 7"), "both use the value 7");
+    fails(3, &format!("{looks}; {RELEASE} 7"), "B line 5 until owner == 7 → true");
 }
 
 #[test]
 #[ignore = "long"]
-fn a_time_as_the_locks_value_is_named() {
+fn a_time_as_the_locks_value_is_shown() {
     let text = format!("t = now(); {}; WORK; {RELEASE} t", takes("SET lock t NX PX 8000"));
-    fails(3, &text, "both use the value 0");
+    fails(3, &text, "B line 4 SET lock 0 NX");
 }
 
 #[test]
@@ -308,7 +304,7 @@ fn a_retry_with_back_off_and_jitter_is_attacked_like_any_other() {
     };
     assert!(matches!(verdict(1, &lock("")), Verdict::Passed(_)));
     fails(2, &lock(""), "The lock has no TTL");
-    fails(2, &lock(" PX 500"), "expires (TTL 500 ms)");
+    fails(2, &lock(" PX 500"), "expired after 500 ms");
 }
 
 #[test]

@@ -18,11 +18,15 @@ fn a_deposit_needs_a_valid_quorum() {
     fails(
         14,
         &changed(&[["on all", "on 4"], [">= 3", ">= 1"]]),
-        "no quorum of the nodes has its key",
+        "on Redis 4 → ok; reply OK; votes = 1",
     );
-    fails(14, "while now() / 1000 % 8 != (me - 1) * 4; sleep 500ms; end; WORK", "no quorum");
+    fails(
+        14,
+        "while now() / 1000 % 8 != (me - 1) * 4; sleep 500ms; end; WORK",
+        "does not have the lock for its whole deposit",
+    );
     for limit in ["2600", "3100"] {
-        fails(14, &changed(&[["2000", limit]]), "too little validity time");
+        fails(14, &changed(&[["2000", limit]]), "no longer on a quorum");
     }
 }
 
@@ -40,22 +44,17 @@ fn an_unlock_counts_by_the_keys_that_it_deletes() {
     fails(
         14,
         &changed(&[[LAST_UNLOCK, "WORK; DELEX lock IFEQ me on all"]]),
-        "(line 12) frees nothing",
+        "line 12 DELEX lock IFEQ 1 on all → refused",
     );
     let waits_for_expiry =
         ["id on all; sleep random(500ms, 1500ms)", "0 on all; sleep random(6s, 7s)"];
-    fails(14, &changed(&[waits_for_expiry]), "(line 6) frees nothing");
+    fails(14, &changed(&[waits_for_expiry]), "line 6 DELEX lock IFEQ 0 on all → refused");
 }
 
 #[test]
-fn a_report_blames_the_line_that_is_wrong() {
-    fails(
-        14,
-        &changed(&[["sleep random(500ms, 1500ms)", "stop"]]),
-        "cleans up after its attempt (line 6)",
-    );
-    let said = fails(14, &changed(&[["random();", "7;"]]), "both use the value 7");
-    assert!(!said.contains("`DEL`"), "{said}");
+fn a_report_shows_the_line_that_is_wrong() {
+    fails(14, &changed(&[["sleep random(500ms, 1500ms)", "stop"]]), "B line 7 stop");
+    fails(14, &changed(&[["random();", "7;"]]), "B line 6 DELEX lock IFEQ 7 on all → ok");
     let said =
         fails(14, &changed(&[["break;", "break; PEXPIRE lock 5000 on all;"]]), "0 of 5 votes");
     assert!(said.contains("Teller B renews it for Teller A"), "{said}");

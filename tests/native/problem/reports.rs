@@ -1,24 +1,19 @@
-//! What a report blames, and that nothing around it contradicts the problem's goals.
+//! What a report shows, and that nothing around it contradicts the problem's goals.
 
 use lockscope_core::run::{Run, compile};
 use lockscope_core::systems::Registry;
-use lockscope_editor::{Dialect, MarkKind, Note, notes, remarks};
+use lockscope_editor::{Dialect, Note, notes, remarks};
+use lockscope_narrate::{EvidenceRow, Loss, LossKind};
 use lockscope_problem::{Failure, Verdict};
 use lockscope_state::Action;
 use lockscope_state::action::PlaybackAction;
-use lockscope_state::problem::stage_of;
+use lockscope_state::problem::{client_marks, stage_of};
 
 use super::attempts::{fails, problem, programs, verdict};
 
 fn failure(number: usize, text: &str) -> Failure {
     let Verdict::Failed(failure) = verdict(number, text) else { panic!("{number}: {text}") };
     failure
-}
-
-/// The lines that the report marks for something other than a fault, counted from 1.
-fn blamed(failure: &Failure) -> Vec<usize> {
-    let marks = failure.run.marks.iter().filter(|one| one.mark.kind == MarkKind::Client);
-    marks.map(|one| one.mark.line + 1).collect()
 }
 
 fn editor_notes(number: usize, text: &str) -> Vec<Note> {
@@ -56,57 +51,35 @@ fn a_run_that_misses_a_goal_is_not_called_safe() {
 }
 
 #[test]
-fn a_failed_call_that_is_not_behind_the_harm_is_not_blamed() {
-    let stops = failure(9, include_str!("programs/stops-after-any-failure.txt"));
-    assert_eq!(blamed(&stops), [0; 0], "{stops:?}");
-    assert!(stops.clues.join(" ").contains("and ends its program"), "{stops:?}");
-}
-
-#[test]
-fn a_deposit_that_is_booked_twice_is_told_up_to_its_second_commit() {
-    let twice = failure(9, include_str!("programs/ignores-the-conflict.txt"));
-    assert_eq!(blamed(&twice), [0; 0], "{twice:?}");
-    assert!(twice.clues[0].starts_with("Line 6 takes effect more than once for Teller A."));
-    let story = twice.clues.join(" ");
-    let (_, after) = story.split_once("finds its key taken in `requests` (line 5)").expect(&story);
-    assert!(after.contains("commits (line 7)"), "{story}");
-}
-
-#[test]
-fn a_failed_call_behind_the_harm_is_blamed() {
+fn a_report_shows_the_calls_that_failed_and_what_followed() {
+    fails(9, include_str!("programs/stops-after-any-failure.txt"), "finishes its program");
+    let twice = fails(9, include_str!("programs/ignores-the-conflict.txt"), "A line 5 INSERT");
+    let (_, after) = twice.split_once("already has that key").expect(&twice);
+    assert!(after.contains("A line 7 COMMIT → ok"), "{twice}");
     let fenced = "acquire as t; read balance fence t; let new = deposit(balance); \
         write balance = new fence t; release";
-    fails(5, fenced, "call in line 4 is rejected. Your program goes on as if it had worked.");
+    fails(5, fenced, "line 4 write balance = 110 (token 1) → rejected");
 }
 
 #[test]
 fn a_late_release_is_told_from_the_expiry_to_the_lost_deposit() {
-    let late = failure(3, &problem(3).starters()[0]);
-    let mut rest = late.clues.join(" ");
+    let late = fails(3, &problem(3).starters()[0], "lease expired after 8 s");
+    let mut rest = &*late;
     for part in [
-        "Teller A’s lock expires (TTL 8 s)",
-        "gets the lock (line 2)",
-        "its lock is removed by Teller A’s request from line 9",
-        "gets the lock (line 2)",
-        "is gone",
+        "A line 9 DEL lock → its request to Redis is delayed",
+        "expired",
+        "gets the lock",
+        "lock (lock value 2) at Teller A's request",
+        "gets the lock",
+        "overwrites Teller",
     ] {
-        rest = rest.split_once(part).unwrap_or_else(|| panic!("{part}: {late:?}")).1.into();
+        rest = rest.split_once(part).unwrap_or_else(|| panic!("{part}: {late}")).1;
     }
-    assert!(blamed(&late).contains(&9), "{late:?}");
-}
-
-#[test]
-fn a_lock_that_is_lost_after_both_reads_is_not_blamed() {
-    let inverted = "loop; SET lock me NX; if refused break; sleep 1s; end; WORK; DEL lock";
-    let said = fails(1, inverted, "nothing has told it that it holds the lock");
-    assert!(!said.contains("is removed"), "{said}");
 }
 
 #[test]
 fn a_client_that_only_assumes_the_lock_is_not_said_to_get_it() {
-    let said =
-        fails(13, &problem(13).starters()[0], "Teller B wrongly thinks that it has the lock");
-    assert!(!said.contains("Teller B gets the lock"), "{said}");
+    fails(13, &problem(13).starters()[0], "Teller B assumed that it had the lock");
 }
 
 #[test]
@@ -114,15 +87,37 @@ fn a_release_keeps_its_line_beside_a_heartbeat() {
     let early = "loop; SET lock me NX PX 10000; if ok break; sleep 1s; end; spawn; loop; sleep 3s; \
         PEXPIRE lock 10000; end; end; read balance; let new = deposit(balance); DEL lock; \
         write balance = new";
-    let said = fails(4, early, "releases the lock (line 14)");
-    assert!(!said.contains("releases the lock (line 9)"), "{said}");
+    let said = fails(4, early, "line 14 DEL lock → ok; reply 1; frees the lock");
+    assert_eq!(
+        said.matches("frees the lock").count(),
+        said.matches("line 14 DEL").count(),
+        "{said}"
+    );
 }
 
 #[test]
-fn a_release_that_compares_a_number_with_a_string_is_named() {
-    let text = include_str!("programs/number-and-string.txt");
-    let said = fails(3, text, "line 9 frees nothing, because it compares a number with a string");
-    assert!(!said.contains("another value"), "{said}");
+fn a_release_that_frees_nothing_shows_its_reply_and_gets_no_guess_at_the_reason() {
+    let other_key = include_str!("programs/number-and-string.txt")
+        .replace("tonumber(ARGV[1])", "ARGV[1]")
+        .replace("tonumber(redis.call('get', KEYS[1]))", "redis.call('get', KEYS[1])")
+        .replace("'del', KEYS[1]", "'del', ARGV[1]");
+    for text in [include_str!("programs/number-and-string.txt"), &other_key] {
+        let said = fails(3, text, "A line 9 EVAL \"…\" 1 lock 1 → refused");
+        assert!(!said.contains("compares"), "{said}");
+    }
+}
+
+#[test]
+fn a_row_of_the_evidence_leads_to_its_line_and_its_moment() {
+    let (problem, programs) = (problem(3), problem(3).starters());
+    let found = failure(3, &programs[0]);
+    let stage = stage_of(&problem, &programs, Some(&found.run)).unwrap();
+    for (row, line) in found.evidence.rows.iter().filter_map(|row| Some((row, row.line?))) {
+        let there = stage.after(Action::Playback(PlaybackAction::GoTo(Some(row.event.0))));
+        assert_eq!(there.head().at, row.at, "{row:?}");
+        let marks = client_marks(&problem, &there, Some(row));
+        assert!(marks.iter().any(|one| one.mark.line == line.index), "{row:?}");
+    }
 }
 
 #[test]
@@ -155,8 +150,8 @@ fn the_editor_warns_only_of_a_comparison_that_mixes_types() {
 fn a_limit_on_calls_is_told_with_the_line_that_repeats_them() {
     let polls = failure(7, include_str!("programs/lists-in-a-loop.txt"));
     assert!(polls.result.contains("lists the queue"), "{polls:?}");
-    assert!(polls.clues.join(" ").contains("lists the queue 25 times (line 5)"), "{polls:?}");
-    assert_eq!(blamed(&polls), [0; 0]);
+    let is_poll = |row: &EvidenceRow| row.code == "list" && row.what.contains(" rounds");
+    assert!(polls.evidence.rows.iter().any(is_poll), "{polls:?}");
 }
 
 #[test]
@@ -209,9 +204,7 @@ fn redlocks_goal_says_that_it_excuses_a_key_which_a_late_unlock_deletes() {
     let edits = ["at 0s kill redis-d", "at 0s kill redis-e", "at 1s kill teller-a", late];
     let scenario = problem.scenario(&programs(text), 2);
     let run = Run::of(compile(&scenario, &edits.map(String::from), &Registry::standard()).unwrap());
-    let losses = lockscope_narrate::losses_behind(&run, &[]);
-    let is_stray =
-        |loss: &lockscope_narrate::Loss| loss.kind == lockscope_narrate::LossKind::StrayRelease;
-    assert!(losses.iter().any(is_stray), "{losses:?}");
+    let mut losses = run.judgement.intervals.iter().filter_map(|held| Loss::of(&run, held.grant));
+    assert!(losses.any(|loss| loss.kind == LossKind::StrayRelease));
     assert!(problem.goal[1].contains("still counts if a late unlock"), "{}", problem.goal[1]);
 }

@@ -91,16 +91,26 @@ impl<Op> Parser<'_, Op> {
 
     /// Jumps if the condition's truth is `when`.
     pub(super) fn jump(&mut self, condition: Expr, when: bool, to: Target) {
+        let first = self.code.len();
+        self.jump_in_parts(condition, when, to);
+        for line in &mut self.code[first..] {
+            if let Instr::If(_, target) | Instr::OnOutcome(.., target) = line.instr {
+                line.jumps_if = self.call.is_none().then_some((target == to) == when);
+            }
+        }
+    }
+
+    fn jump_in_parts(&mut self, condition: Expr, when: bool, to: Target) {
         match (self.has_outcome(&condition), condition) {
             (true, Expr::Var(place)) => {
                 let outcome = Outcome::ALL[place - self.names.locals.len()];
                 self.emit(Instr::OnOutcome(outcome, !when, to));
             }
-            (true, Expr::Not(inner)) => self.jump(*inner, !when, to),
+            (true, Expr::Not(inner)) => self.jump_in_parts(*inner, !when, to),
             (true, Expr::Binary(op, a, b)) => {
                 let (decides, past) = (op == Binary::Or, self.target());
-                self.jump(*a, decides, if decides == when { to } else { past });
-                self.jump(*b, when, to);
+                self.jump_in_parts(*a, decides, if decides == when { to } else { past });
+                self.jump_in_parts(*b, when, to);
                 self.place(past);
             }
             (_, expr) if when => self.emit(Instr::If(expr, to)),

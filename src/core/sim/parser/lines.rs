@@ -44,6 +44,7 @@ pub(crate) fn parse_task<'p, Op>(
     // A restart clears the locals, and any task may be the first to run.
     for (place, (_, value)) in given.inputs.iter().enumerate() {
         parser.emit(Instr::Let(place, Expr::Const(*value)));
+        parser.code[place].text.clear();
         parser.names.set_origin(place, Origin::Fixed);
     }
     parser.lines(source);

@@ -109,12 +109,13 @@ impl<Op> Parser<'_, Op> {
         let clock = self.clock.map(|place| Instr::Let(place, Expr::WallClock));
         for instr in [clock, self.dice.map(Instr::Random)] {
             if let Some(instr) = instr.filter(|_| has_values) {
-                self.code.push(Line { text: text.clone(), instr, source, operands: Vec::new() });
+                let (text, operands) = (text.clone(), Vec::new());
+                self.code.push(Line { text, instr, source, operands, jumps_if: None });
                 self.emitted += 1;
             }
         }
         let operands = std::mem::take(&mut self.names.operands);
-        self.code.push(Line { text, instr, source, operands });
+        self.code.push(Line { text, instr, source, operands, jumps_if: None });
         self.emitted += 1;
     }
 

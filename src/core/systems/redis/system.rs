@@ -90,10 +90,6 @@ impl System for Redis {
         super::lua::checks_owner(statement)
     }
 
-    fn script_tests_a_number(&self, statement: &str) -> bool {
-        super::lua::tests_a_number(statement)
-    }
-
     fn key_taken_by<'l>(&self, line: &'l str) -> Option<&'l str> {
         key_taken_by(line)
     }
@@ -202,10 +198,6 @@ impl System for Redlock {
 
     fn script_checks_owner(&self, statement: &str) -> bool {
         super::lua::checks_owner(statement)
-    }
-
-    fn script_tests_a_number(&self, statement: &str) -> bool {
-        super::lua::tests_a_number(statement)
     }
 
     fn key_taken_by<'l>(&self, line: &'l str) -> Option<&'l str> {

@@ -68,7 +68,7 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
     let tab = use_state_eq(|| if attempt.is_some() { Tab::Result } else { Tab::Task });
     let show = tab.setter();
     let is_phone = browser::use_layout(Layout::Phone);
-    let (stage, replay) = use_stage(packed, &programs, attempt.as_ref(), run);
+    let (stage, replay, on_choose) = use_stage(packed, &programs, attempt.as_ref(), run);
     let (attacked, start, choose) = (packed.clone(), attempt.setter(), sample.setter());
     let on_attack = programs.if_they_compile(move |texts| {
         start.set(Attempt::start(&attacked.problem, &texts));
@@ -84,7 +84,8 @@ fn ProblemPage(PageProps { packed, link }: &PageProps) -> Html {
     let running = (*attempt).clone().filter(|_| report.is_none() && !is_outdated);
     let (attempt, report) = (attempt.as_deref(), report.as_deref());
     let notes = link_notes(problem, link, programs.texts == link.programs, on_adopt.as_ref());
-    let answer = Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_adopt };
+    let answer =
+        Answer { packed, link, attempt, report, sample: &sample, is_outdated, on_choose, on_adopt };
     let marks = Vec::from_iter(replay.marks.iter().map(|of_role| of_role.mark.clone()));
     let panel = Panel {
         top: html! { <div id="problem-top">{ heading(packed, link) }</div> },

@@ -1,9 +1,8 @@
 //! The adversary's answer, beside the run that shows it.
 
-use lockscope_core::sim::Set;
 use lockscope_homework::Item;
 use lockscope_homework::strings::PROGRAM_KEPT;
-use lockscope_narrate::{adversary as words, isolated};
+use lockscope_narrate::{EvidenceRow, adversary as words, isolated};
 use lockscope_problem::{Failure, Pass, Report, ShownRun, Verdict};
 use lockscope_state::problem::{PackedProblem, ProblemLink, page_id};
 use lockscope_state::strings::{
@@ -17,6 +16,7 @@ use super::task::{lesson_link, page_url};
 use crate::browser::{self, assignment, drafts, site, tab_memory};
 use crate::view::editor::with_code;
 use crate::view::homework::in_task::{assignment_link, is_homework};
+use crate::view::stage::evidence::executed_lines;
 
 /// What the answer is made of.
 pub struct Answer<'a> {
@@ -27,6 +27,8 @@ pub struct Answer<'a> {
     /// The sample on the stage.
     pub sample: &'a UseStateHandle<usize>,
     pub is_outdated: bool,
+    /// Shows a row of the evidence in the editor and on the stage.
+    pub on_choose: Callback<EvidenceRow>,
     /// For programs from a link: makes them the learner's own.
     pub on_adopt: Option<Callback<MouseEvent>>,
 }
@@ -48,6 +50,9 @@ impl Answer<'_> {
                 if let Some(Verdict::Passed(pass)) = self.report.map(|report| &report.verdict) {
                     { self.ways_on(pass) }
                 }
+                if let Some(Verdict::Failed(failure)) = self.report.map(|report| &report.verdict) {
+                    { self.evidence(failure) }
+                }
                 if let Some(report) = self.report.filter(|report| !report.bounds.is_empty()) {
                     <details>
                         <summary>{ strings::BOUNDS }</summary>
@@ -66,7 +71,7 @@ impl Answer<'_> {
         let Some(report) = self.report else { return html! { <h2>{ strings::ATTACKING }</h2> } };
         let headline = report.headline.trim_end_matches('.');
         match &report.verdict {
-            Verdict::Failed(found) => failure(headline, found, &attempt.programs),
+            Verdict::Failed(found) => failure(headline, found),
             Verdict::Passed(pass) => html! {
                 <>
                     <h2 class="solved">{ strings::SOLVED }</h2>
@@ -91,6 +96,18 @@ impl Answer<'_> {
                     <p>{ with_code(if attempt.progress.has_failed.get() { ADVERSARY_FAILED } else { why }) }</p>
                 </>
             },
+        }
+    }
+
+    /// Once the learner has typed, the rows' lines may have moved.
+    fn evidence(&self, Failure { run, evidence, .. }: &Failure) -> Html {
+        let watch = |_| browser::reveal("stage");
+        html! {
+            <>
+                { executed_lines(evidence, (!self.is_outdated).then_some(&self.on_choose)) }
+                <button type="button" class="plain to-picture" onclick={watch}>{ WATCH_THIS_RUN }</button>
+                <p class="quiet">{ with_code(&run.data) }</p>
+            </>
         }
     }
 
@@ -148,32 +165,12 @@ impl Answer<'_> {
     }
 }
 
-/// The report quotes the marked lines, because a phone has the editor out of sight.
-fn failure(
-    headline: &str,
-    Failure { run, result, clues, .. }: &Failure,
-    programs: &[String],
-) -> Html {
-    let marked = Set::from_iter(run.marks.iter().map(|one| (one.role, one.mark.line)));
-    let quoted = Vec::from_iter(marked.iter().filter_map(|&(role, line)| {
-        let code = programs.get(role)?.lines().nth(line)?;
-        Some(format!("{}: {}", lockscope_editor::strings::line(line), code.trim()))
-    }));
-    let watch = |_| browser::reveal("stage");
+fn failure(headline: &str, Failure { run, result, clues, .. }: &Failure) -> Html {
     html! {
         <>
             <h2 class="word-harm">{ headline }</h2>
-            if !quoted.is_empty() {
-                <pre translate="no">{ isolated(&quoted.join("\n")) }</pre>
-            }
             <p><strong>{ with_code(result) }</strong></p>
-            <ol class="problem-events">
-                for sentence in [&run.attack].into_iter().chain(clues) {
-                    <li>{ with_code(sentence) }</li>
-                }
-            </ol>
-            <button type="button" class="plain to-picture" onclick={watch}>{ WATCH_THIS_RUN }</button>
-            <p class="quiet">{ with_code(&run.data) }</p>
+            <p>{ with_code(&format!("{} {}", run.attack, clues.join(" "))) }</p>
         </>
     }
 }

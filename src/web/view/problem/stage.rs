@@ -1,9 +1,10 @@
 //! Plays a run of the learner's programs. The cluster takes presses as in a lesson.
 
 use lockscope_cluster::Caption;
-use lockscope_narrate::Tone;
+use lockscope_narrate::{EvidenceRow, Tone};
 use lockscope_problem::RoleMark;
 use lockscope_state::action::PlaybackAction;
+use lockscope_state::page::layout::Layout;
 use lockscope_state::print::printed_slides;
 use lockscope_state::problem::variables::{ClientVariables, client_variables};
 use lockscope_state::problem::{PackedProblem, client_marks};
@@ -12,6 +13,8 @@ use lockscope_state::strings::{PICTURE_IS_OLD, problem as strings};
 use lockscope_state::{Action, State};
 use yew::prelude::*;
 
+use super::programs::field_id;
+use crate::browser;
 use crate::browser::animation::use_animation;
 use crate::browser::dispatch::{Shared, use_page};
 use crate::browser::svg_nodes::node;
@@ -36,6 +39,8 @@ pub struct StageProps {
     pub opened: Shared<State>,
     /// The learner has pressed *Play* for this stage.
     pub plays_at_once: bool,
+    /// The row of the report that the learner has pressed last.
+    pub chosen: Option<Shared<EvidenceRow>>,
     /// The route of the programs on stage. It repeats the attack if one is on stage.
     pub route: AttrValue,
     pub on_move: Callback<Replay>,
@@ -45,7 +50,7 @@ pub struct StageProps {
 
 #[component]
 pub fn ProblemStage(
-    StageProps { packed, opened, plays_at_once, route, on_move, on_renew }: &StageProps,
+    StageProps { packed, opened, plays_at_once, chosen, route, on_move, on_renew }: &StageProps,
 ) -> Html {
     let (page, _) = use_page(opened);
     let props = &page;
@@ -57,8 +62,17 @@ pub fn ProblemStage(
         }
     });
     let (state, on_move) = (&props.state, on_move.clone());
-    let replay =
-        Replay { marks: client_marks(&packed.problem, state), clients: client_variables(state) };
+    let (to, problem, names) = (props.to.clone(), packed.clone(), state.show().run.names().clone());
+    use_effect_with(chosen.clone(), move |chosen| {
+        let Some(row) = chosen else { return };
+        to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(row.event.0))));
+        let role = row.line.and_then(|line| problem.problem.role_of(&names.node(line.client).id));
+        reveal_row(role.zip(row.line.map(|line| line.index)));
+    });
+    let replay = Replay {
+        marks: client_marks(&packed.problem, state, chosen.as_deref()),
+        clients: client_variables(state),
+    };
     use_effect_with(replay, move |replay| on_move.emit(replay.clone()));
     let (is_old, to) = (on_renew.is_some(), props.to.clone());
     use_effect_with(is_old && state.playback().playing, move |plays_old| {
@@ -94,6 +108,18 @@ pub fn ProblemStage(
             { dialogs(props) }
         </>
     })
+}
+
+/// Scrolls to a role's line. A phone has no room for both, and shows the stage.
+fn reveal_row(place: Option<(usize, usize)>) {
+    if browser::has_layout(Layout::Phone) {
+        return browser::reveal("stage");
+    }
+    let Some((role, index)) = place else { return };
+    let selector = format!(".editor-field:has(#{}) [data-line='{}']", field_id(role), index + 1);
+    if let Some(line) = browser::document().and_then(|page| page.query_selector(&selector).ok()?) {
+        browser::scroll_into_sight(&line);
+    }
 }
 
 /// What has just happened, and how things stand.

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_editor::MarkKind;
+use lockscope_narrate::EvidenceRow;
 use lockscope_problem::ShownRun;
 use lockscope_state::problem::{PackedProblem, ProblemLink, stage_of};
 use yew::prelude::*;
@@ -24,7 +25,8 @@ struct Staged {
     run: Option<ShownRun>,
 }
 
-/// The stage, and the marks of its run. The marks go when the learner types, because lines then move.
+/// The stage, the marks of its run, and a callback that moves both to a row of the evidence. The
+/// marks go when the learner types, because lines then move.
 ///
 /// An attack stays in sight while the learner mends the program, until *Play*.
 #[hook]
@@ -33,7 +35,7 @@ pub fn use_stage(
     programs: &Programs,
     attempt: Option<&Shared<Attempt>>,
     run: Option<&ShownRun>,
-) -> (Html, Replay) {
+) -> (Html, Replay, Callback<EvidenceRow>) {
     let (problem, compiles) = (&packed.problem, programs.mistakes.is_empty());
     let plain = |programs| Staged { programs, attempt: None, run: None };
     let followed = use_state(|| if compiles { programs.texts.clone() } else { problem.starters() });
@@ -82,10 +84,14 @@ pub fn use_stage(
             browser::focus_soon("play");
         })
     });
+    // A row belongs to the stage with this key. Each press counts, also a second one on the same row.
+    let (choice, key) = (use_state(|| None), *stages.borrow());
+    let chosen = (*choice).clone().filter(|(own, _)| *own == key).map(|(_, row)| row);
+    let on_choose = Callback::from(move |row| choice.set(Some((key, Shared(Rc::new(row))))));
     let stage = html! {
         if let Some((key, opened, plays_at_once)) = (*opened).clone() {
-            <ProblemStage {key} {packed} {opened} {plays_at_once}  {route} {on_move} {on_renew} />
+            <ProblemStage {key} {packed} {opened} {plays_at_once} {chosen} {route} {on_move} {on_renew} />
         }
     };
-    (stage, replay)
+    (stage, replay, on_choose)
 }

@@ -4,6 +4,7 @@ pub mod classroom;
 mod cluster;
 pub(super) mod diagram;
 pub(super) mod drag;
+pub(super) mod evidence;
 mod heads;
 mod network;
 pub(super) mod perspective;

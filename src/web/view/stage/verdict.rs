@@ -4,9 +4,12 @@ use lockscope_narrate as narrate;
 use lockscope_narrate::{Headline, Tone, isolated};
 use lockscope_state::action::WorkbenchAction;
 use lockscope_state::{Action, strings};
+use web_sys::Element;
 use yew::prelude::*;
 
+use super::evidence::executed_lines;
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::translation::translatable;
 use crate::view::widgets::{close_popover, tone};
 
 /// The verdict so far. A click on it shows the full sentence.
@@ -44,7 +47,7 @@ fn content(props: &StateProps, event: u32) -> Html {
     match (verdict, step) {
         // Beside "You did it", a verdict of "Near miss" would read as if the attempt had missed.
         (Some(headline), _) if headline.tone == Tone::Near && state.is_attempt() => html! {},
-        (Some(headline), step) => result(props, &headline, event, step),
+        (Some(headline), step) => result(props, &headline, step),
         (None, Some(step)) => sentence(step),
         // On the way to a story's next part, the holders change faster than anybody reads.
         (None, None) if is_asking || state.is_travelling() => html! {},
@@ -54,26 +57,10 @@ fn content(props: &StateProps, event: u32) -> Html {
     }
 }
 
-fn result(props: &StateProps, headline: &Headline, event: u32, step: Option<String>) -> Html {
+fn result(props: &StateProps, headline: &Headline, step: Option<String>) -> Html {
     let state = &props.state;
-    let is_explained = !headline.rest.is_empty();
-    let onclick =
-        (!is_explained).then(|| on_click(&props.to, Action::Workbench(WorkbenchAction::Explain)));
-    let (run, is_final) = (&state.show().run, event >= state.show().finished);
+    let onclick = on_click(&props.to, Action::Workbench(WorkbenchAction::Explain));
     let (shown, words) = state.verdict_line().unwrap_or((headline.tone, String::new()));
-    // The figures count the whole run, so they would tell what is still to come.
-    let counts = narrate::counts(run).into_iter().filter(|c| is_final && c.value > Some(0));
-    let figures = counts.filter_map(|count| {
-        let (_, name) = strings::VERDICT_FIGURES.iter().find(|(key, _)| *key == count.key)?;
-        Some(html! {
-            <li>
-                { *name }
-                { " " }
-                <b>{ count.text() }</b>
-            </li>
-        })
-    });
-    let quotations = state.verdict_quotations();
     html! {
         <>
             <button type="button" popovertarget="verdict-details" data-tool="" title={strings::VERDICT_DETAILS} {onclick}>
@@ -86,31 +73,41 @@ fn result(props: &StateProps, headline: &Headline, event: u32, step: Option<Stri
                     }
                 </span>
             </button>
-            <section
-                popover="auto"
-                id="verdict-details"
-                tabindex="0"
-                aria-label={strings::VERDICT_DETAILS}
-            >
-                <p>
-                    <b>{ isolated(&headline.word) }</b>
-                    { " " }
-                    { isolated(if is_explained { &headline.rest } else { strings::LOADING }) }
-                </p>
-                if !quotations.is_empty() {
-                    <ul aria-label={strings::VERDICT_QUOTATIONS}>
-                        for (at, words) in quotations {
-                            <li><span><b>{ at }</b>{ " " }{ isolated(words) }</span></li>
-                        }
-                    </ul>
-                }
-                if is_final {
-                    <ul>{ for figures }</ul>
-                }
-                { close_popover("verdict-details".into()) }
-            </section>
+            <Details ..props.clone() />
         </>
     }
+}
+
+/// The explanation and its evidence cost further runs, so they exist only while this is open.
+#[component]
+fn Details(StateProps { state, .. }: &StateProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let toggled = is_open.setter();
+    let ontoggle = move |event: Event| {
+        toggled.set(event.target_unchecked_into::<Element>().matches(":popover-open") == Ok(true));
+    };
+    let explained = is_open.then(|| state.explained_verdict()).flatten();
+    // The figures count the whole run, so they would tell what is still to come.
+    let is_final = state.head().event >= Some(state.show().finished);
+    let counts = if *is_open && is_final { narrate::counts(&state.show().run) } else { Vec::new() };
+    let figures = counts.into_iter().filter(|count| count.value > Some(0)).filter_map(|count| {
+        let (_, name) = strings::VERDICT_FIGURES.iter().find(|(key, _)| *key == count.key)?;
+        Some(html! { <li>{ *name }{ " " }<b>{ count.text() }</b></li> })
+    });
+    translatable(html! {
+        <section popover="auto" id="verdict-details" tabindex="0" aria-label={strings::VERDICT_DETAILS} {ontoggle}>
+            if let Some((headline, evidence)) = explained.as_deref() {
+                <p><b>{ isolated(&headline.word) }</b>{ " " }{ isolated(&headline.rest) }</p>
+                { executed_lines(evidence, None) }
+            } else {
+                <p>{ strings::LOADING }</p>
+            }
+            if is_final {
+                <ul>{ for figures }</ul>
+            }
+            { close_popover("verdict-details".into()) }
+        </section>
+    })
 }
 
 /// The class that colours words by their tone.

@@ -3,9 +3,9 @@
 //!
 //! `CASES=n` tries n mutants.
 
-mod blame;
 mod dice;
 mod mutations;
+mod reports;
 mod tasks;
 
 use std::ops::ControlFlow;

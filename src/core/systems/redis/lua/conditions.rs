@@ -1,70 +1,31 @@
-//! Reads what a script tests, so that a problem's report can name two usual mistakes.
+//! Reads whether a script checks whose key it changes, so that a pass can remark on that.
 
 use super::parser::parse;
 use super::syntax::{Operator, Step, Term, Value};
 use crate::sim::script_in;
 
-/// Whether the script of this `EVAL` uses a reply of 0 or 1 as a condition. For example,
-/// `if redis.call('setnx', …) then` always holds, because 0 is true in Lua.
-pub(in crate::systems::redis) fn tests_a_number(statement: &str) -> bool {
-    let search =
-        Search { tracks: rests_on_number, in_condition: rests_on_number, elsewhere: |_, _| false };
-    search.finds_in_script(statement)
-}
-
 /// Whether the script of this `EVAL` compares the reply of a `GET` with a value, or lets `IFEQ`
 /// compare. A safe release or renewal must.
 pub(in crate::systems::redis) fn checks_owner(statement: &str) -> bool {
-    let search = Search { tracks: comes_from_key, in_condition: compares, elsewhere: compares };
-    search.finds_in_script(statement)
+    let script = script_in(statement).and_then(|(text, _)| parse(&statement[text]).ok());
+    script.is_some_and(|script| compares_in(&script.body, &mut vec![false; script.slots]))
 }
 
-/// A test of a term. The slice says which of the script's locals hold a tracked value.
-type Predicate = fn(&Term, &[bool]) -> bool;
-
-/// Looks for a use of some kind of value, and follows such values through the script's locals.
-struct Search {
-    /// Whether a term gives such a value.
-    tracks: Predicate,
-    /// Whether the condition of an `if` is such a use.
-    in_condition: Predicate,
-    /// The same for a term that is assigned, called or returned.
-    elsewhere: Predicate,
-}
-
-impl Search {
-    fn finds_in_script(&self, statement: &str) -> bool {
-        let script = script_in(statement).and_then(|(text, _)| parse(&statement[text]).ok());
-        script.is_some_and(|script| self.finds_in(&script.body, &mut vec![false; script.slots]))
-    }
-
-    fn finds_in(&self, block: &[Step], locals: &mut [bool]) -> bool {
-        block.iter().any(|step| match step {
-            Step::Set(slots, terms) => {
-                let is_found = terms.iter().any(|term| (self.elsewhere)(term, locals));
-                for (slot, term) in slots.iter().zip(terms) {
-                    locals[*slot] = (self.tracks)(term, locals);
-                }
-                is_found
+/// `locals` says which of the script's locals hold a value that comes from the key.
+fn compares_in(block: &[Step], locals: &mut [bool]) -> bool {
+    block.iter().any(|step| match step {
+        Step::Set(slots, terms) => {
+            let is_found = terms.iter().any(|term| compares(term, locals));
+            for (slot, term) in slots.iter().zip(terms) {
+                locals[*slot] = comes_from_key(term, locals);
             }
-            Step::Choose(branches) => branches.iter().any(|(condition, block)| {
-                (self.in_condition)(condition, locals) || self.finds_in(block, locals)
-            }),
-            Step::Call(term) | Step::Return(term) => (self.elsewhere)(term, locals),
-        })
-    }
-}
-
-fn rests_on_number(term: &Term, locals: &[bool]) -> bool {
-    match term {
-        Term::Command(command, ..) => matches!(command.name, "SETNX" | "EXISTS"),
-        Term::Local(slot) => locals[*slot],
-        Term::Not(inner) => rests_on_number(inner, locals),
-        Term::Binary(Operator::And | Operator::Or, left, right) => {
-            rests_on_number(left, locals) || rests_on_number(right, locals)
+            is_found
         }
-        _ => false,
-    }
+        Step::Choose(branches) => branches
+            .iter()
+            .any(|(condition, block)| compares(condition, locals) || compares_in(block, locals)),
+        Step::Call(term) | Step::Return(term) => compares(term, locals),
+    })
 }
 
 fn compares(term: &Term, locals: &[bool]) -> bool {
@@ -121,19 +82,6 @@ mod tests {
                 checks,
                 "{script}"
             );
-        }
-    }
-
-    #[test]
-    fn only_a_reply_that_is_not_compared_counts() {
-        for (rest, is_mistaken) in [
-            ("if(n)then return 1 end", true),
-            ("if n and ARGV[1] == '1' then return 1 end", true),
-            ("local won = n == 1 if won then return 1 end", false),
-        ] {
-            let statement =
-                format!("EVAL \"local n = redis.call('setnx', KEYS[1], 1) {rest}\" 1 lock");
-            assert_eq!(super::tests_a_number(&statement), is_mistaken, "{rest}");
         }
     }
 }

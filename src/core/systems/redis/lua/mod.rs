@@ -10,7 +10,7 @@ mod parser;
 mod syntax;
 mod tokens;
 
-pub(super) use conditions::{checks_owner, tests_a_number};
+pub(super) use conditions::checks_owner;
 pub(super) use interpreter::{Host, run};
 pub(super) use parser::parse;
 pub(super) use syntax::{KeyArgument, LuaScript};

@@ -2,12 +2,13 @@
 
 use lockscope_core::judge::{Ask, EventMeaning, Testimony};
 use lockscope_core::run::{NodeKind, Run, event};
-use lockscope_core::sim::{EventId, MessageInfo, ProcId, ProgramLine, Turn, What, statements};
+use lockscope_core::sim::{
+    EventId, MessageInfo, Outcome, ProcId, ProgramLine, Set, Turn, What, statements,
+};
 use lockscope_core::systems::Body;
 
-use super::loss::between;
 use crate::adversary::request_of;
-use crate::format::quoted;
+use crate::cause::between;
 use crate::narrator::Narrator;
 
 /// The names of the requests that carry a SQL statement. Each is also the kind of its usual result.
@@ -18,9 +19,6 @@ const ROW_RESULTS: [EventMeaning; 7] = {
     use EventMeaning::{Conflict, Delete, Insert, NoRow, Select, Skip, Update};
     [Select, Insert, Update, Delete, NoRow, Conflict, Skip]
 };
-
-/// `cite` truncates code that has more characters than this.
-const LONGEST_CODE: usize = 64;
 
 /// The request of `client` that caused event `id`. For an event at the client itself, this is the
 /// last request that it sent.
@@ -89,11 +87,15 @@ fn handled_message(run: &Run, id: EventId) -> Option<&MessageInfo<Body>> {
 /// The program line that caused an event at a client. `None` for what a client library does by
 /// itself, such as a watchdog's renewal.
 pub fn program_line(run: &Run, id: EventId) -> Option<ProgramLine> {
+    Some(turn_behind(run, id)?.line)
+}
+
+pub(super) fn turn_behind(run: &Run, id: EventId) -> Option<&Turn> {
     let narrator = Narrator::of(run);
     let (id, client) = (first_attempt(run, id), run.record.event(id).node);
     let earlier = narrator.turns_of(client, id);
     if let Some(turn) = earlier.clone().next().filter(|turn| turn.events.contains(&id)) {
-        return Some(turn.line);
+        return Some(turn);
     }
     // Otherwise the client library may have caused it on behalf of a call that is still waiting.
     let tasks = 0..run.names().tasks.get(usize::from(client.0))?.len();
@@ -113,7 +115,7 @@ pub fn program_line(run: &Run, id: EventId) -> Option<ProgramLine> {
     // If several tasks are waiting, prefer the call whose verb matches the event.
     let has_other_verb =
         |turn: &&Turn| turn.waiting.map(|waiting| waiting.verb) != Some(event::kind(event));
-    latest.filter(fits).min_by_key(has_other_verb).map(|turn| turn.line)
+    latest.filter(fits).min_by_key(has_other_verb)
 }
 
 /// If event `id` is a retry of a release, returns the first attempt, and otherwise `id`. A library
@@ -128,7 +130,7 @@ fn first_attempt(run: &Run, id: EventId) -> EventId {
 
 impl<'r> Narrator<'r> {
     /// A client's turns that began at or before the event `last`, the latest first.
-    pub(super) fn turns_of(
+    pub(crate) fn turns_of(
         &self,
         client: ProcId,
         last: EventId,
@@ -138,9 +140,12 @@ impl<'r> Narrator<'r> {
         begun.iter().rev().filter(move |turn| turn.line.client == client)
     }
 
-    /// Whether the task that began `turn` is still running at event `id`: neither it nor the main
-    /// task has ended, and the client has not crashed.
+    /// Whether the call of `turn` is still under way at event `id`. One that never returns ends with
+    /// its task, its program or a crash.
     fn is_under_way(&self, turn: &Turn, id: EventId) -> bool {
+        if let Some(returned) = &turn.returned {
+            return id < returned.events.end;
+        }
         let mut since = between(self.run, turn.events.start, id);
         !since.any(|(_, event)| {
             event.node == turn.line.client
@@ -151,96 +156,21 @@ impl<'r> Narrator<'r> {
         })
     }
 
-    /// The turn that a client's main task is in at an event, unless the client has stopped.
-    pub(super) fn main_turn(&self, client: ProcId, id: EventId) -> Option<&'r Turn> {
-        self.last_main_turn(client, id).filter(|turn| self.is_under_way(turn, id))
-    }
-
-    /// The latest turn of a client's main task at event `id`. This includes a turn that began right
-    /// after `id` and caused no event, such as an `await`.
-    pub(super) fn last_main_turn(&self, client: ProcId, id: EventId) -> Option<&'r Turn> {
-        let mut turns = self.turns_of(client, EventId(id.0 + 1));
-        turns
-            .find(|turn| turn.line.task == 0 && (turn.events.start <= id || turn.events.is_empty()))
-    }
-
-    /// The line of `client`'s program that caused event `id`, at that client or at a server.
-    pub(crate) fn line_behind(&self, id: EventId, client: ProcId) -> Option<ProgramLine> {
-        if self.run.record.event(id).node == client {
-            return program_line(self.run, id);
-        }
-        let request = request_behind(self.run, id, client)?;
-        program_line(
-            self.run,
-            request.copy_of.map_or(request.sent, |of| self.run.record.sending(of)),
-        )
-    }
-
-    /// The condition that a client evaluated between event `id`, where a reply arrives, and its
-    /// next turn.
-    pub(super) fn test_after(&self, id: EventId) -> Option<ProgramLine> {
-        let (all, client) = (self.run.turns(), self.run.record.event(id).node);
-        let later = &all[all.partition_point(|turn| turn.events.start <= id)..];
-        later.iter().find(|turn| turn.line.client == client)?.test
+    /// What the program saw, if event `id` is its library's report on the end of a call.
+    pub(crate) fn outcome_seen(&self, id: EventId) -> Option<Outcome> {
+        let client = self.run.record.event(id).node;
+        // A task is in one call at a time, so only each task's latest turn can end here.
+        let (mut tasks, count) = (Set::new(), self.run.names().tasks[usize::from(client.0)].len());
+        let turns = self.turns_of(client, id).filter(|turn| tasks.insert(turn.line.task));
+        let mut returns = turns.take(count).filter_map(|turn| turn.returned.as_ref());
+        Some(returns.find(|returned| returned.events.contains(&id))?.outcome)
     }
 
     /// The source of the statements at `line`, joined into one line and without comments.
-    pub(super) fn code(&self, line: ProgramLine) -> String {
+    pub(crate) fn code(&self, line: ProgramLine) -> String {
         let text = &self.run.names().programs[usize::from(line.client.0)][line.written_in];
         let all = statements(text);
         let on_line = all.iter().filter(|statement| statement.lines.contains(&line.index));
         Vec::from_iter(on_line.flat_map(|statement| statement.code.split_whitespace())).join(" ")
-    }
-
-    /// Whether a line is a raw server command, such as `SET` or `UPDATE`, rather than a library
-    /// call.
-    pub(super) fn is_typed(&self, line: ProgramLine) -> bool {
-        self.code(line).starts_with(char::is_uppercase)
-    }
-
-    /// Quotes a line for a verdict: `“DEL lock” (line 3)`, or `the release script (line 3)`. Also
-    /// names its task, unless that is the main task.
-    pub(crate) fn cite(&self, line: ProgramLine) -> String {
-        let article = if self.script_at(line).is_some() { "the " } else { "" };
-        format!("{article}{}", self.cite_as_noun(line))
-    }
-
-    /// Names a Lua script by what it asks of the lock, because its first words say nothing.
-    fn script_at(&self, line: ProgramLine) -> Option<&'static str> {
-        if !self.code(line).starts_with("EVAL") {
-            return None;
-        }
-        let runs = self.run.turns().iter().filter(|turn| turn.line == line);
-        let mut sent = runs.filter_map(|turn| turn.waiting).map(|waiting| waiting.verb);
-        let asks = [Ask::Acquire, Ask::Renew, Ask::Release];
-        Some(match sent.find_map(|verb| asks.into_iter().find(|ask| ask.kind() == verb)) {
-            Some(Ask::Acquire) => "locking script",
-            Some(Ask::Renew) => "renewal script",
-            Some(_) => "release script",
-            None => "script",
-        })
-    }
-
-    /// Like [`Self::cite`], for use after a possessive such as `Client A's`.
-    pub(super) fn cite_as_noun(&self, line: ProgramLine) -> String {
-        let mut code = self.code(line);
-        if let Some((end, _)) = code.char_indices().nth(LONGEST_CODE) {
-            code.truncate(code[..end].rfind(' ').unwrap_or(end));
-            code += " …";
-        }
-        let task = match line.task {
-            0 => String::new(),
-            task => {
-                let name = &self.run.names().tasks[usize::from(line.client.0)][task];
-                format!(", in the task {}", quoted(name))
-            }
-        };
-        let what = self.script_at(line).map_or_else(|| quoted(&code), String::from);
-        format!("{what} (line {}{task})", line.index + 1)
-    }
-
-    /// ` with “DEL lock” (line 3)`, or nothing if the line is unknown.
-    pub(crate) fn with(&self, line: Option<ProgramLine>) -> String {
-        line.map(|line| format!(" with {}", self.cite(line))).unwrap_or_default()
     }
 }

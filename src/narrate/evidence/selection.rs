@@ -1,0 +1,223 @@
+//! Folds the repeated rounds of the evidence, and leaves out the least telling steps of the rest.
+
+use std::cmp::Reverse;
+
+use lockscope_core::judge::{Ask, EventMeaning, Testimony};
+use lockscope_core::run::event;
+use lockscope_core::sim::{Instr, Line, Outcome, ProcId, ProgramLine, Table, Turn, sort_by_key};
+use lockscope_core::systems::Op;
+
+use super::Focus;
+use super::steps::{PROMPT, Step};
+use crate::narrator::Narrator;
+
+const MOST_ROWS: usize = 16;
+
+/// The most steps in a round that is still recognised.
+const LONGEST_ROUND: usize = 40;
+
+/// Steps of equal shape differ only in their times and values.
+#[derive(Clone, PartialEq)]
+struct Shape {
+    line: Option<ProgramLine>,
+    outcome: Option<Outcome>,
+    branch: Option<bool>,
+    /// The kind of each event, and the client that it is about.
+    events: Vec<(&'static str, Option<ProcId>)>,
+    fault: Option<String>,
+    /// A step that the verdict speaks of has no equal.
+    key: Option<usize>,
+}
+
+/// A step with its index in the order of time.
+struct Entry<'r> {
+    index: usize,
+    shape: Shape,
+    step: Step<'r>,
+}
+
+/// How much a step tells, the most telling first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    /// The verdict speaks of it, or a task has stopped there.
+    Key,
+    /// It changes the lock or a row, a call fails, or a value decides on such a step.
+    Change,
+    /// Any other request or event, and the branch after a failure.
+    Call,
+    /// Work, and any other branch on a value.
+    Work,
+    /// An assignment, and a refusal that a later attempt follows.
+    Computation,
+    Routine,
+    /// Its line has the same result in an earlier row and in a later one.
+    Repeat,
+}
+
+impl<'r> Narrator<'r> {
+    /// The steps to show, and how many more there are after folding.
+    pub(super) fn select(&self, steps: Vec<Step<'r>>, focus: &Focus) -> (Vec<Step<'r>>, usize) {
+        let mut streams: Table<_, Vec<Entry>> = Table::new();
+        for (index, step) in steps.into_iter().enumerate() {
+            if !self.is_idle(&step) {
+                let shape = self.shape(&step, index, focus);
+                streams.entry(self.stream(&step)).or_default().push(Entry { index, shape, step });
+            }
+        }
+        let mut all = Vec::new();
+        for (_, stream) in streams {
+            // The second pass folds a loop around a loop.
+            let stream = fold(fold(stream));
+            let ranks = Vec::from_iter(
+                (0..stream.len()).map(|at| self.rank(&stream[..=at], &stream[at + 1..], focus)),
+            );
+            all.extend(ranks.into_iter().zip(stream));
+        }
+        sort_by_key(&mut all, |(rank, entry)| (*rank, Reverse(entry.index)));
+        let left_out = all.len().saturating_sub(MOST_ROWS);
+        all.truncate(MOST_ROWS);
+        sort_by_key(&mut all, |(_, entry)| entry.index);
+        (all.into_iter().map(|(_, entry)| entry.step).collect(), left_out)
+    }
+
+    /// The sequence in which a step can repeat: a task's lines, the faults, or a node's other events.
+    fn stream(&self, step: &Step) -> Option<(ProcId, Option<usize>)> {
+        match (step.turns.first(), step.events.first()) {
+            _ if step.fault.is_some() => None,
+            (Some(turn), _) => Some((turn.line.client, Some(turn.line.task))),
+            (None, id) => Some((self.run.record.event(*id?).node, None)),
+        }
+    }
+
+    /// Whether a step says nothing: the jump of an `else` or an `end`, or a call that has only just
+    /// begun.
+    fn is_idle(&self, step: &Step) -> bool {
+        let Some(turn) = step.turns.last().filter(|_| step.fault.is_none()) else { return false };
+        let word = self.instruction(turn).text.split_whitespace().next();
+        let has_begun = turn.waiting.is_some() && self.now.since(turn.at) < PROMPT;
+        matches!(word, Some("else" | "end")) && step.branch().is_none()
+            || has_begun && step.returned.is_none() && step.events.is_empty()
+    }
+
+    fn shape(&self, step: &Step, index: usize, focus: &Focus) -> Shape {
+        let kind = |id| (event::kind(self.run.record.event(id)), self.client(id));
+        Shape {
+            line: step.turns.first().map(|turn| turn.line),
+            outcome: step.outcome(),
+            branch: step.branch(),
+            events: step.events.iter().copied().map(kind).collect(),
+            fault: step.fault.as_ref().map(|strike| self.fault_in_words(strike, false)),
+            key: step.events.iter().any(|id| focus.keys.contains(id)).then_some(index),
+        }
+    }
+
+    /// The rank of the last step of `so_far`, which the steps of `later` follow in its stream.
+    fn rank(&self, so_far: &[Entry], later: &[Entry], focus: &Focus) -> Rank {
+        let Some((Entry { shape, step, .. }, earlier)) = so_far.split_last() else {
+            return Rank::Routine;
+        };
+        let is_same = |other: &Entry| other.shape == *shape;
+        let is_stuck = Some(focus.until) == self.last()
+            && shape.line.is_some_and(|line| self.run.cut_off.contains(&line.client));
+        let is_retried = || {
+            let verb = step.call().and_then(|call| call.waiting).map(|waiting| waiting.verb);
+            let is_poll = step.repeats.is_some() && Some(focus.until) != self.last();
+            (is_poll || verb == Some(Ask::Acquire.kind()))
+                && later.iter().any(|other| other.shape.line == shape.line)
+        };
+        let leads_to_change = || {
+            let mut next = later.iter().take_while(|other| other.shape.branch.is_none());
+            next.any(|other| {
+                other.shape.key.is_some() || self.rank_of_action(&other.step) == Rank::Change
+            })
+        };
+        match &step.fault {
+            Some(strike) if focus.faults.contains(&strike.edit) => Rank::Key,
+            Some(_) => Rank::Call,
+            None if shape.key.is_some() => Rank::Key,
+            None if is_stuck && later.is_empty() && step.repeats.is_none() => Rank::Key,
+            None if later.iter().any(is_same) && earlier.iter().rev().any(is_same) => Rank::Repeat,
+            None if shape.outcome == Some(Outcome::Refused) && is_retried() => Rank::Computation,
+            None if shape.branch.is_none() => self.rank_of_action(step),
+            None if step.repeats.is_none() && !self.tests_outcome(step) && leads_to_change() => {
+                Rank::Change
+            }
+            None if is_stuck && !later.iter().any(is_same) => Rank::Work,
+            None if step.repeats.is_some() => Rank::Routine,
+            None if !self.tests_outcome(step) => Rank::Work,
+            None if earlier.last().is_some_and(|call| call.step.has_failed()) => Rank::Call,
+            None => Rank::Routine,
+        }
+    }
+
+    fn tests_outcome(&self, step: &Step) -> bool {
+        step.turns.iter().all(|turn| matches!(self.instruction(turn).instr, Instr::OnOutcome(..)))
+    }
+
+    pub(super) fn instruction(&self, turn: &Turn) -> &'r Line<Op> {
+        let tasks = &self.run.compiled.plan.procs[usize::from(turn.line.client.0)].tasks;
+        &tasks[turn.line.task].lines[turn.pc]
+    }
+
+    fn rank_of_action(&self, step: &Step) -> Rank {
+        let of_events = step.events.iter().map(|id| match self.run.record.event(*id).note() {
+            Some(
+                Testimony::Grant { .. }
+                | Testimony::Extend(..)
+                | Testimony::Free(..)
+                | Testimony::Job { .. },
+            ) => Rank::Change,
+            Some(Testimony::Own(own)) if own.writer().is_some() => Rank::Change,
+            Some(Testimony::Own(own)) if own.spec.meaning == EventMeaning::Disconnect => {
+                Rank::Routine
+            }
+            Some(_) => Rank::Call,
+            None => Rank::Work,
+        });
+        let of_turns = step.turns.iter().map(|turn| match turn.waiting {
+            Some(_) if step.has_failed() => Rank::Change,
+            Some(_) => Rank::Call,
+            None if step.has_failed() => Rank::Call,
+            None if turn.returned.is_some() => Rank::Work,
+            None if matches!(self.instruction(turn).instr, Instr::Work(_)) => Rank::Work,
+            None if !turn.values.is_empty() => Rank::Computation,
+            None => Rank::Routine,
+        });
+        of_events.chain(of_turns).min().unwrap_or(Rank::Routine)
+    }
+}
+
+/// Folds each round that directly repeats the one before it into that one.
+fn fold(stream: Vec<Entry<'_>>) -> Vec<Entry<'_>> {
+    let (mut rest, mut folded) = (stream.into_iter(), Vec::new());
+    while !rest.as_slice().is_empty() {
+        let all = rest.as_slice();
+        let repeated = |length: usize| {
+            all[length..]
+                .iter()
+                .zip(all)
+                .take_while(|(later, own)| later.shape == own.shape)
+                .count()
+        };
+        let lengths = 1..=LONGEST_ROUND.min(all.len() / 2);
+        let found = lengths
+            .map(|length| (length, repeated(length)))
+            .find(|(length, count)| count >= length);
+        let (length, mut count) = found.unwrap_or((1, 0));
+        // An incomplete round is the way out of the loop, unless nothing follows it.
+        if length + count < all.len() {
+            count -= count % length;
+        }
+        let start = folded.len();
+        folded.extend(rest.by_ref().take(length));
+        for (place, Entry { mut step, .. }) in
+            (start..start + length).cycle().zip(rest.by_ref().take(count))
+        {
+            let repeats = &mut folded[place].step.repeats;
+            let so_far = repeats.as_ref().map_or(0, |(times, _)| *times);
+            let (more, last) = step.repeats.take().unwrap_or_else(|| (0, Box::new(step)));
+            *repeats = Some((so_far + 1 + more, last));
+        }
+    }
+    folded
+}
