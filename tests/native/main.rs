@@ -133,6 +133,7 @@ mod narrate {
 mod diagram {
     mod consensus;
     mod crop;
+    mod disconnects;
     mod layout;
     mod lesson_words;
     pub mod rows;

@@ -161,16 +161,13 @@ impl Drawing<'_> {
                 (Topic::Check, Wording::bold("f-fenced halo s-ground", ["stops itself", "stops"]))
             }
             IncidentKind::Disconnects => {
-                let texts = ["disconnected, so it stops", "disconnected"];
-                (Topic::Check, Wording::bold("f-ink halo s-ground", texts))
+                (Topic::Check, Wording::bold("f-ink halo s-ground", ["disconnected"]))
             }
-            IncidentKind::ReleaseRefused => {
+            IncidentKind::ReleaseFails { is_refused } => {
                 let cross = path("s-ink", "M-4-4 4 4M4-4-4 4").with("stroke-width", 2);
                 self.symbol(x, strip.middle(), 4, vec![cross]);
-                (
-                    Topic::FailedCheck,
-                    Wording::bold("f-hold halo s-ground", ["release refused"]).in_hue(node),
-                )
+                let text = if is_refused { "release refused" } else { "release fails" };
+                (Topic::FailedCheck, Wording::bold("f-hold halo s-ground", [text]).in_hue(node))
             }
             IncidentKind::Counts { yes, of, may_act: false } if 2 * yes > of => {
                 self.check_mark(x, strip);
@@ -206,7 +203,7 @@ impl Drawing<'_> {
         let mut spots = rows.concat();
         // A client's bar ends at its release, which leaves room on the lane itself.
         let [_, on_lane] = Spot::beside(strip.middle(), 6);
-        spots.extend((kind == IncidentKind::ReleaseRefused).then_some(on_lane));
+        spots.extend(matches!(kind, IncidentKind::ReleaseFails { .. }).then_some(on_lane));
         self.label((topic, node), x, wording, &spots);
     }
 

@@ -79,10 +79,10 @@ pub(super) enum IncidentKind {
     },
     /// The client stops acting as the holder, because its own timer says so.
     GivesUp,
-    /// The client stops acting as the holder, because it has lost its connection.
+    /// The client's library has lost its connection. The program may go on all the same.
     Disconnects,
-    /// The client's release is refused, and the lock stays held.
-    ReleaseRefused,
+    /// The client's release is refused or has no connection, and the lock stays held.
+    ReleaseFails { is_refused: bool },
     /// The client counts the votes for a majority lock.
     Counts {
         /// The servers that granted it.
@@ -205,9 +205,9 @@ impl Facts {
         let changes = spans.map(|span| if span.to < self.end { span.to } else { span.from });
         let requests =
             self.story.requests.iter().filter(|_| self.holds.is_empty()).map(|request| request.at);
-        let refusals = self.incidents.iter().filter(|one| one.kind == IncidentKind::ReleaseRefused);
+        let is_release = |one: &&Incident| matches!(one.kind, IncidentKind::ReleaseFails { .. });
         changes
-            .chain(refusals.map(|refusal| refusal.at))
+            .chain(self.incidents.iter().filter(is_release).map(|release| release.at))
             .chain(self.accesses.iter().map(|access| access.at))
             .chain(requests)
             .max()
@@ -352,12 +352,13 @@ fn incidents(facts: &RunFacts) -> Vec<Incident> {
         };
         let (node, kind) = match event.note() {
             Some(&Testimony::Refuse(lock, client, Ask::Release, _)) if keeps(client, lock) => {
-                (client, IncidentKind::ReleaseRefused)
+                (client, IncidentKind::ReleaseFails { is_refused: true })
             }
-            Some(&Testimony::Answer(lock, Ask::Release, Outcome::Rejected))
-                if keeps(event.node, lock) =>
+            Some(&Testimony::Answer(lock, Ask::Release, how))
+                if matches!(how, Outcome::Rejected | Outcome::Closed)
+                    && keeps(event.node, lock) =>
             {
-                (event.node, IncidentKind::ReleaseRefused)
+                (event.node, IncidentKind::ReleaseFails { is_refused: how == Outcome::Rejected })
             }
             Some(&Testimony::Check(_, passes)) => (event.node, IncidentKind::Checks { passes }),
             Some(Testimony::Doubt(_, BeliefEnd::Deadline | BeliefEnd::GivenUp)) => {

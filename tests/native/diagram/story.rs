@@ -16,12 +16,12 @@ use crate::support::{
     Case, cases, lessons, nth_event, postgres, random_case, released, replay_hint, seeds,
 };
 
-const SIZES: [(i32, i32); 3] = [(896, 630), (390, 420), (320, 300)];
+pub const SIZES: [(i32, i32); 3] = [(896, 630), (390, 420), (320, 300)];
 /// The picture in a window of 1280 by 720 pixels.
 const BESIDE_THE_CLUSTER: (i32, i32) = (600, 380);
 const PAUSE: &str = "pause client-a before write#1 for 12s";
 
-fn story(run: &Run, (width, height): (i32, i32), told: &[EventId]) -> Picture {
+pub fn story(run: &Run, (width, height): (i32, i32), told: &[EventId]) -> Picture {
     layout_story(run, &StoryLayout { width, height, tokens: true, told: told.to_vec() })
 }
 
@@ -45,7 +45,7 @@ fn words_at(picture: &Picture, event: EventId) -> String {
 }
 
 /// Checks that the finished picture has these words, from the top down.
-fn assert_in_order(picture: &Picture, wanted: &[&str]) {
+pub fn assert_in_order(picture: &Picture, wanted: &[&str]) {
     let lasting = picture.marks.iter().filter(|mark| mark.until.is_none());
     let all = Vec::from_iter(lasting.filter_map(text)).join(" ").replace('\u{a0}', " ");
     wanted.iter().fold(all.as_str(), |rest, words| {

@@ -7,7 +7,7 @@ use lockscope_diagram::timing::whole_run;
 use crate::cluster::support::{attribute, descendants};
 use crate::support::{Case, postgres};
 
-fn labels(picture: &Element) -> Vec<&str> {
+pub fn labels(picture: &Element) -> Vec<&str> {
     let texts = descendants(picture).into_iter().filter(|element| element.tag == "text");
     texts.map(|element| element.text.as_str()).collect()
 }

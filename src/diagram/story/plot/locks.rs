@@ -235,10 +235,11 @@ impl Plot<'_> {
     /// Adds what no message says: counts, checks and timeouts.
     pub(super) fn conclusions(&mut self) {
         let run = self.run;
-        let mut checked = Table::new();
+        let (mut checked, mut last_asked) = (Table::new(), Table::new());
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let Some(note) = event.note().filter(|_| self.has_room_for(id)) else { continue };
             match *note {
+                Testimony::Ask { ask, .. } => _ = last_asked.insert(event.node, ask),
                 Testimony::Count(_, _, ballot, spent, left) => self.count(id, ballot, spent, left),
                 Testimony::Check(_, holds) if checked.insert(event.node, holds) != Some(holds) => {
                     self.mention(id);
@@ -249,6 +250,13 @@ impl Plot<'_> {
                     self.mention(id);
                 }
                 Testimony::Answer(_, Ask::Renew, outcome) if outcome.unknown() => self.mention(id),
+                // A release that was never sent has no arrow.
+                Testimony::Answer(_, Ask::Release, Outcome::Closed)
+                    if last_asked.get(&event.node) != Some(&Ask::Release) =>
+                {
+                    let words = format!("{}’s release fails: no connection", self.name(event.node));
+                    self.say(id, &words).bearing = Bearing::Concludes;
+                }
                 Testimony::Extend(grant, .., by) if self.is_client(by) => {
                     if let Some(holder) =
                         event::grantee(&run.record, grant).filter(|own| *own != by)
