@@ -7,6 +7,7 @@ use super::draft::Plot;
 use super::model::{Call, Content, FoldKind, Leg, Row};
 use super::row_reports::RowReports;
 use crate::scene::message_words::label;
+use crate::story::summaries::ask_of;
 
 /// A client's calls since it last had news.
 #[derive(Clone, Default)]
@@ -47,8 +48,14 @@ impl Plot<'_> {
                 // The order in which a broadcast reaches its servers is no news.
                 sort(&mut outline);
                 let client = record.message(call.messages[0]).from;
+                // A fold's label counts a clean-up as part of its attempt, so it needs that too.
+                let is_own = |call: &Call| record.message(call.messages[0]).from == client;
+                let has_attempt = ask_of(self, self.pairs.call(call.messages[0]))
+                    != Some(Ask::Release)
+                    || self.rows[fold_start..index].iter().filter_map(Row::call).rev().any(is_own);
                 self.is_client(client)
                     && routines[usize::from(client.0)].record(outline.concat())
+                    && has_attempt
                     && !is_needed[index]
             } else if let Content::Note(note) = row.content
                 && reports.repeated.contains(&self.notes[note].event)
