@@ -290,11 +290,12 @@ impl Painter<'_> {
         Some(format!("added row {} to {}", row.id, server.tables.get(row.table?)?.name))
     }
 
-    /// Completes the state “Waits”.
+    /// Completes the state “Waits”. A note such as “no longer queued” means that no turn may come.
     fn awaited(&self, client: &Client) -> String {
         let only_waits =
             client.votes.is_empty() && client.attempt == Attempt::Current && !client.is_woken;
-        when(only_waits && !self.is_first_in_line(client), "for its turn").into()
+        let is_in_line = client.condition.notes.is_empty() && !self.is_first_in_line(client);
+        when(only_waits && is_in_line, "for its turn").into()
     }
 
     /// Whether a client's entry has the lock, which the client has yet to find out.
