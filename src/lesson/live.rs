@@ -26,6 +26,15 @@ impl LiveValue {
         let count = text.parse().ok().map(LiveValue::Count);
         count.or_else(|| Micros::parse(&text).map(LiveValue::Duration))
     }
+
+    /// Adds microseconds to a duration or units to a count. Neither falls below zero.
+    #[must_use]
+    pub fn plus(self, by: i64) -> LiveValue {
+        match self {
+            LiveValue::Duration(time) => Self::Duration(Micros(time.0.saturating_add_signed(by))),
+            LiveValue::Count(count) => Self::Count(count.saturating_add(by).max(0)),
+        }
+    }
 }
 
 /// Writes the value for a reader: `12 s`.

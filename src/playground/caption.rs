@@ -2,9 +2,7 @@
 //! the learner can do next.
 
 use lockscope_cluster::{Act, Caption, short_name};
-use lockscope_core::run::NodeKind;
 use lockscope_core::run::link::RULES;
-use lockscope_core::systems::Fact;
 use lockscope_narrate as narrate;
 use lockscope_narrate::Tone;
 use lockscope_state::stage::Puzzle;
@@ -170,23 +168,6 @@ fn prompt(play: &Play) -> String {
     if state.is_stuck() {
         return "No further deposit arrives unless you change something.".into();
     }
-    match play.open_chance() {
-        _ if let Some(words) = instruction(play) => words,
-        Some(client) => format!("Pause {} before it writes.", short_name(run, client)),
-        None => granted_timeout(play).unwrap_or_default(),
-    }
-}
-
-/// ZooKeeper has bounds for a session's timeout, so the field may name another one than the queue.
-fn granted_timeout(play: &Play) -> Option<String> {
-    let (state, (key, wanted)) = (&play.state, play.state.ttl()?);
-    let mut edits = state.show().run.compiled.edits.iter().filter_map(|edit| edit.setting());
-    let world = edits.any(|(own, ..)| own == key).then(|| state.show().world(state.head()))?;
-    let servers = state.show().run.names().of_kind(NodeKind::Service);
-    let granted = servers.flat_map(|server| world.facts(server)).find_map(|fact| match fact {
-        Fact::Session { span, .. } => Some(span),
-        _ => None,
-    })?;
-    (granted != wanted)
-        .then(|| format!("The servers allow only a timeout of {}.", narrate::span(granted)))
+    let offer = |client| format!("Pause {} before it writes.", short_name(run, client));
+    instruction(play).or_else(|| play.open_chance().map(offer)).unwrap_or_default()
 }

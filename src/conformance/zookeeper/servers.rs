@@ -88,6 +88,7 @@ pub fn servers(described: &Described) -> (Vec<Named>, Vec<RoleCell>) {
             servers: all.clone(),
             place: place as u8,
             timing: described.timing,
+            session_timeouts: [2, 20].map(|ticks| Micros(ticks * described.timing.tick.0)),
             // As in 3.6 and later.
             runs_over: false,
             locks: Rc::new([]),

@@ -57,6 +57,10 @@ pub trait System: Sync {
     }
     /// The system's own settings, in addition to [`super::COMMON`].
     fn settings(&self) -> &'static [Setting];
+    /// The shortest and the longest TTL that the servers grant, if they change others silently.
+    fn ttl_bounds(&self, _settings: &Settings) -> Option<[Micros; 2]> {
+        None
+    }
     /// The steps that the client library follows under these settings, if they are worth showing.
     fn steps(&self, _settings: &Settings) -> Vec<Step> {
         Vec::new()

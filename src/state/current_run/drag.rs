@@ -199,7 +199,8 @@ impl State {
         let grain = if fine { FINE } else { GRAIN };
         let asked = drag.map.time_of(y).0.saturating_sub(drag.from.0);
         let field = Field::Edit(drag.number);
-        let value = field.clamp(Micros((asked + grain / 2) / grain * grain));
+        let [least, most] = self.range(&field);
+        let value = Micros((asked + grain / 2) / grain * grain).clamp(least, most);
         if self.show().number(drag.number) == Some(value) {
             return;
         }

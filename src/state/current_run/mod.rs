@@ -119,7 +119,7 @@ pub struct Editing {
     /// A pointer is dragging a number field.
     pub tuning: bool,
     /// The pending text in a number field, and why it was rejected.
-    pub typed: Option<(Field, String, Option<&'static str>)>,
+    pub typed: Option<(Field, String, Option<String>)>,
 }
 
 /// Identifies one time value of an edit.

@@ -18,28 +18,6 @@ const SHORTEST: Micros = Micros::from_millis(1);
 /// The maximum duration and the latest start time.
 pub(super) const LONGEST: Micros = Micros::from_secs(600);
 
-impl Field {
-    /// Clamps a time to the field's range. A moment or a setting may be zero.
-    pub(super) fn clamp(&self, time: Micros) -> Micros {
-        let least = match self {
-            Field::Edit(number) if number.span == EditNumber::Moment => Micros::ZERO,
-            Field::Live(name) if name.contains('.') => Micros::ZERO,
-            Field::Edit(_) | Field::Live(_) => SHORTEST,
-        };
-        time.clamp(least, LONGEST)
-    }
-
-    /// Adds microseconds to a duration or units to a count, within the field's range.
-    pub fn add(&self, value: LiveValue, by: i64) -> LiveValue {
-        match value {
-            LiveValue::Duration(time) => {
-                LiveValue::Duration(self.clamp(Micros(time.0.saturating_add_signed(by))))
-            }
-            LiveValue::Count(count) => LiveValue::Count(count.saturating_add(by).max(0)),
-        }
-    }
-}
-
 impl ShownRun {
     /// When the fault of an edit ends in this run.
     fn end_of_fault(&self, edit: usize) -> Option<Micros> {
@@ -82,8 +60,31 @@ impl State {
     pub fn field_value(&self, field: &Field) -> Option<LiveValue> {
         match field {
             Field::Edit(number) => self.show().number(*number).map(LiveValue::Duration),
-            Field::Live(name) => live::value(&self.show().run, name),
+            Field::Live(name) => match (live::value(&self.show().run, name)?, self.granted(name)) {
+                (LiveValue::Duration(asked), Some([least, most])) => {
+                    Some(LiveValue::Duration(asked.clamp(least, most)))
+                }
+                (value, _) => Some(value),
+            },
         }
+    }
+
+    /// The servers' bounds for this setting. The run would not use a value beyond them.
+    fn granted(&self, key: &str) -> Option<[Micros; 2]> {
+        let (run, settings) = (&self.show().run, &self.show().run.compiled.settings);
+        run.system().filter(|_| settings.ttl_key() == Some(key))?.ttl_bounds(settings)
+    }
+
+    /// The shortest and the longest time that a field takes.
+    pub(super) fn range(&self, field: &Field) -> [Micros; 2] {
+        let takes_zero = match field {
+            Field::Live(name) if let Some(bounds) = self.granted(name) => return bounds,
+            Field::Live(name) => {
+                (*self.show().run.compiled.settings).clone().set(name, "0s").is_ok()
+            }
+            Field::Edit(number) => number.span == EditNumber::Moment,
+        };
+        [if takes_zero { Micros::ZERO } else { SHORTEST }, LONGEST]
     }
 
     /// A field's name: `Length of the pause of Client A`.
@@ -107,13 +108,13 @@ impl State {
     ///
     /// # Errors
     /// Says what the field takes.
-    pub fn read_field(&self, field: &Field, text: &str) -> Result<LiveValue, &'static str> {
+    pub fn read_field(&self, field: &Field, text: &str) -> Result<LiveValue, String> {
         if let Some(LiveValue::Count(_)) = self.field_value(field) {
-            return text.trim().parse().map(LiveValue::Count).map_err(|_| strings::BAD_COUNT);
+            return text.trim().parse().map(LiveValue::Count).or(Err(strings::BAD_COUNT.into()));
         }
-        let time = seconds(text).filter(|time| field.clamp(*time) == *time);
-        let takes_zero = field.clamp(Micros::ZERO) == Micros::ZERO;
-        time.map(LiveValue::Duration).ok_or(strings::bad_seconds(takes_zero))
+        let [least, most] = self.range(field);
+        let time = seconds(text).filter(|time| (least..=most).contains(time));
+        time.map(LiveValue::Duration).ok_or_else(|| strings::bad_seconds(least, most))
     }
 
     /// The run's edits with one number changed. A number that returns to the lesson's value gives
@@ -191,12 +192,15 @@ impl State {
 
     pub(super) fn nudge(&mut self, field: Field, by: i64) {
         if let Some(value) = self.field_value(&field) {
-            self.set_in_series(field.add(value, by), field);
+            self.set_in_series(value.plus(by), field);
         }
     }
 
-    /// Sets one of a series of values. The series is a single undo step.
-    pub(super) fn set_in_series(&mut self, value: LiveValue, field: Field) {
+    /// Sets one of a series of values, within the field's range. The series is a single undo step.
+    pub(super) fn set_in_series(&mut self, mut value: LiveValue, field: Field) {
+        if let (LiveValue::Duration(time), [least, most]) = (&mut value, self.range(&field)) {
+            *time = (*time).clamp(least, most);
+        }
         let is_new = self.field_value(&field) != Some(value);
         if !(self.set_field(&field, value) && is_new) {
             return;
@@ -215,7 +219,7 @@ impl State {
         };
         let message = match self.read_field(&field, &text) {
             Ok(value) if self.set_field(&field, value) => return,
-            Ok(_) => strings::VALUE_REFUSED,
+            Ok(_) => strings::VALUE_REFUSED.into(),
             Err(message) => message,
         };
         self.current.editing.typed = Some((field, text, Some(message)));

@@ -57,12 +57,9 @@ pub const FIELD_HINT: &str = "Type a number, or drag sideways";
 pub const BAD_COUNT: &str = "Enter a whole number.";
 pub const VALUE_REFUSED: &str = "The run cannot use this value.";
 
-pub fn bad_seconds(takes_zero: bool) -> &'static str {
-    if takes_zero {
-        "Enter a value from 0 to 600 seconds."
-    } else {
-        "Enter a value from 0.001 to 600 seconds."
-    }
+pub fn bad_seconds(least: Micros, most: Micros) -> String {
+    let [least, most] = [least, most].map(super::number_field::in_seconds);
+    format!("Enter a value from {least} to {most} seconds.")
 }
 
 /// A setting's key as words: `lease TTL`.

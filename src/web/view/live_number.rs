@@ -37,7 +37,7 @@ fn field_in(unit: Option<&str>, state: &State, to: &Dispatcher, field: Field, id
     let seconds = unit.unwrap_or("s").to_owned();
     let Some(value) = state.field_value(&field) else { return html! {} };
     let pending = state.current.editing().typed.as_ref().filter(|typed| typed.0 == field);
-    let (typed, message) = (pending.map(|t| t.1.clone()), pending.and_then(|t| t.2));
+    let (typed, message) = (pending.map(|t| t.1.clone()), pending.and_then(|t| t.2.clone()));
     let label = state.field_label(&field);
     // The key keeps the focus from passing to another number in the same place.
     html! {
@@ -75,7 +75,7 @@ struct FieldProps {
     /// The text that is not applied yet.
     typed: Option<String>,
     /// Why the text was not applied.
-    message: Option<&'static str>,
+    message: Option<String>,
     to: Dispatcher,
 }
 
@@ -127,7 +127,7 @@ impl FieldProps {
             LiveValue::Count(_) => i64::from((x - press.x) / COUNT_PITCH),
         };
         if press.dragged {
-            self.send(DragAction::Tune(self.field.clone(), self.field.add(press.value, by)));
+            self.send(DragAction::Tune(self.field.clone(), press.value.plus(by)));
         }
     }
 }
@@ -182,7 +182,7 @@ fn NumberField(props: &FieldProps) -> Html {
     };
     let text = props.typed.clone().unwrap_or_else(|| number.clone());
     let style = format!("--digits:{}", text.chars().count().clamp(1, 9));
-    let message_id = props.message.map(|_| format!("{}-wrong", props.id));
+    let message_id = props.message.as_ref().map(|_| format!("{}-wrong", props.id));
     html! {
         <>
             <span
@@ -203,7 +203,7 @@ fn NumberField(props: &FieldProps) -> Html {
                     title={strings::FIELD_HINT}
                     aria-label={label}
                     aria-valuenow={number}
-                    aria-invalid={props.message.map(|_| "true")}
+                    aria-invalid={props.message.is_some().then_some("true")}
                     aria-describedby={message_id.clone()}
                     {onfocus}
                     {oninput}
@@ -212,8 +212,8 @@ fn NumberField(props: &FieldProps) -> Html {
                 />
                 <span class="unit" aria-hidden="true">{ unit }</span>
             </span>
-            if let Some(message) = props.message {
-                <span class="number-message" role="alert" id={message_id}>{ message }</span>
+            if let Some(message) = &props.message {
+                <span class="number-message" role="alert" id={message_id}>{ message.as_str() }</span>
             }
         </>
     }

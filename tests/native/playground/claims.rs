@@ -406,13 +406,6 @@ const ON_WHAT_IS_NEXT: &[Claim] = &[
     ("The run ends at 120 s", |r, _| {
         r.future().is_empty() && r.run.compiled.plan.until == Micros::from_secs(120)
     }),
-    ("The servers allow only a timeout of {}", |r, w| {
-        let mut facts =
-            r.run.names().of_kind(NodeKind::Service).flat_map(|node| r.world.facts(node));
-        facts.any(
-            |f| matches!(f, Fact::Session { span, .. } if lockscope_narrate::span(span) == w[0]),
-        )
-    }),
 ];
 
 impl<'r> Reality<'r> {

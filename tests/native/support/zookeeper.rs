@@ -216,6 +216,7 @@ impl Zoo {
                 servers: lanes.clone(),
                 place: place as u8,
                 timing,
+                session_timeouts: [2, 20].map(|ticks| Micros(ticks * tick.0)),
                 runs_over: false,
                 locks: [path("/locks")].into(),
                 installed: [].into(),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, CreateMode, Packet, Password, Reply, Request, SessionId};
 use super::server::{ClientConnection, Needs, QueuedRequest, Server};
-use super::session_tracker::{granted_timeout, password};
+use super::session_tracker::password;
 use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
 use crate::systems::consensus::MemberRole;
 use crate::systems::{Body, Locks, commits};
@@ -74,8 +74,8 @@ impl Server {
                     // The client must not see older state, so it has to try another server.
                     return self.hang_up(cx, conn);
                 }
-                let (session, timeout) =
-                    (*session, granted_timeout(*timeout, self.start.timing.tick));
+                let [shortest, longest] = self.start.session_timeouts;
+                let (session, timeout) = (*session, (*timeout).clamp(shortest, longest));
                 self.connect(cx, (conn, peer), (number, request), session, timeout);
             }
             // A request on a connection that this server has closed.

@@ -80,7 +80,7 @@ const LIST: &[Rule] = &[
         &[steps("zookeeper-3.8/multi_fencing", 14, 21)],
     ),
     recorded(
-        "The server grants the requested session timeout, within a range of 2 to 20 ticks.",
+        "The server grants the requested session timeout, by default within 2 to 20 ticks.",
         &[steps("zookeeper-3.8/connection_loss_and_resume", 27, 29)],
     )
     .under(&["connect connected"]),

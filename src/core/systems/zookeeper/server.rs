@@ -28,8 +28,10 @@ pub struct Start {
     pub servers: Rc<[ProcId]>,
     /// This server's index among them.
     pub place: u8,
-    /// How long servers wait for one another; a session lasts from 2 to 20 ticks.
+    /// How long servers wait for one another.
     pub timing: Timing,
+    /// The shortest and the longest session timeout that the server grants.
+    pub session_timeouts: [Micros; 2],
     /// Whether a parent's sequence counter wraps around, as before 3.6.
     pub runs_over: bool,
     /// The parents of the locks.

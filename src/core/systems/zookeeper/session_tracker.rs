@@ -10,11 +10,6 @@ use super::tree::Tree;
 use crate::sim::{Local, Micros, Table};
 use crate::systems::consensus::Peer;
 
-/// The session timeout that a server grants: from 2 to 20 ticks.
-pub(super) fn granted_timeout(asked: Micros, tick: Micros) -> Micros {
-    Micros(asked.0.clamp(tick.0.saturating_mul(2), tick.0.saturating_mul(20)))
-}
-
 /// A session's deadline and its current server.
 #[derive(Clone, Copy, Debug)]
 struct Tracked {

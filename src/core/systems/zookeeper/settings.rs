@@ -22,8 +22,15 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Least(SHORTEST_TICK),
         default: "2s",
         fixed: true,
-        about: "The servers’ unit of time (`tickTime`), at least 100 ms. A session timeout is 2 \
-                to 20 ticks, and the expiry is rounded up to the next tick.",
+        about: "The servers’ unit of time (`tickTime`), at least 100 ms. A session’s expiry is \
+                rounded up to the next tick.",
+    },
+    Setting {
+        key: "zookeeper.session_limit",
+        kind: SettingKind::Choice(&["20", "60", "120"]),
+        default: "20",
+        fixed: true,
+        about: "The longest session timeout that the servers grant, in ticks (`maxSessionTimeout`).",
     },
     Setting {
         key: "zookeeper.sync_limit",
@@ -73,8 +80,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Term,
         default: "10s",
         fixed: false,
-        about: "The session timeout that a client requests. The servers grant between 2 and 20 \
-                ticks.",
+        about: "The session timeout that a client requests. The servers grant at least 2 ticks.",
     },
     Setting {
         key: "session.server",

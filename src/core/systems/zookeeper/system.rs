@@ -13,7 +13,7 @@ use super::server::{Server, Start};
 use super::settings::SETTINGS;
 use super::wording::wording;
 use crate::judge::EventSpec;
-use crate::sim::ProcId;
+use crate::sim::{Micros, ProcId};
 use crate::systems::consensus::Timing;
 use crate::systems::label::Labeller;
 use crate::systems::mechanism::{Mechanism, TokenOrder};
@@ -59,6 +59,12 @@ impl System for ZooKeeper {
 
     fn presets(&self) -> &'static [Preset] {
         PROFILES
+    }
+
+    fn ttl_bounds(&self, settings: &Settings) -> Option<[Micros; 2]> {
+        let limit = settings.choice("zookeeper.session_limit").parse().unwrap_or(20);
+        let tick = settings.duration("zookeeper.tick");
+        Some([2, limit].map(|ticks| Micros(tick.0.saturating_mul(ticks))))
     }
 
     fn steps(&self, settings: &Settings) -> Vec<Step> {
@@ -132,6 +138,7 @@ impl System for ZooKeeper {
                 servers: servers.clone(),
                 place,
                 timing,
+                session_timeouts: self.ttl_bounds(settings).unwrap_or_default(),
                 runs_over: settings.choice("zookeeper.version") == "zookeeper-3.5",
                 locks: locks.clone(),
                 installed: installed.clone(),
