@@ -275,7 +275,8 @@ impl<'r> Reading<'r> {
             TruthEnd::Expired(_) => News::at(event, self.expiry()),
             _ => News { text: "deleted".into(), until: event.at.plus(RELEASED) },
         };
-        entries.retain(|entry| (entry.client, entry.number) != (client, seat.number));
+        // After the queue's parent is deleted, the client's next znode can have the same number.
+        entries.retain(|own| own.holds || (own.client, own.number) != (client, seat.number));
         // A stale holder still sends this token, so the learner can compare it with the next one.
         let token = stale.and_then(|hold| hold.token);
         entries.insert(0, Entry { token, ..self.gone(seat, event, gone) });
