@@ -1,12 +1,12 @@
 //! The caption for one moment: the outcome of the last fault, and who holds the lock.
 //!
-//! A remark's words hold until the next remark. Whatever can change without one, such as who has
-//! the lock, is read from the account here.
+//! A remark belongs to one grant, pause or write, and goes when a newer one replaces that. Whatever
+//! can change without a remark, such as who has the lock, is read from the account here.
 
 use lockscope_core::judge::Testimony;
-use lockscope_core::run::{NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros, What};
-use lockscope_narrate::account::{Account, Leadership, Moment, Tenure};
+use lockscope_core::run::{NodeKind, Run, event};
+use lockscope_core::sim::{Event, EventId, Micros, What};
+use lockscope_narrate::account::{Account, Leadership, Moment, Quorum, Tenure};
 use lockscope_narrate::{self as narrate, Tone, name_in_sentence};
 
 use crate::remarks::{Remark, capital, listed};
@@ -145,12 +145,26 @@ fn has_caused(run: &Run, event: u32, caption: &Caption) -> bool {
             && before().as_ref() != Some(caption)
 }
 
-/// Whether the lock has been granted often enough since `event` that a remark on it is out of date.
+/// Whether the grant, pause or write that the remark on `event` is about has been replaced by the
+/// end of the first `count` events. A client's next grant replaces all that happened to it before.
+pub(crate) fn is_replaced(run: &Run, event: u32, count: usize) -> bool {
+    let [own, later @ ..] = &run.record.events[event as usize..count] else { return false };
+    let subject = event::client(&run.record, own).unwrap_or(own.node);
+    later.iter().filter_map(Event::note).any(|note| match (own.note(), note) {
+        (Some(Testimony::Believe(..)), Testimony::Grant { .. }) => true,
+        (Some(Testimony::Accept(old, ..)), Testimony::Accept(new, ..)) => old.cell == new.cell,
+        (_, Testimony::Grant { client, .. }) => *client == subject,
+        _ => false,
+    })
+}
+
+/// Whether a remark on `event` is out of date: it is replaced, or the lock has moved on since.
 fn is_old(account: &Account, event: u32) -> bool {
     let since = &account.run().record.events[event as usize..account.moment().count()];
     let grants = since[1..].iter().filter(|e| matches!(e.note(), Some(Testimony::Believe(..))));
     let is_long_ago = account.moment().at.since(since[0].at) >= TIME_UNTIL_OLD;
     grants.count() >= if is_long_ago { 1 } else { GRANTS_UNTIL_OLD }
+        || is_replaced(account.run(), event, account.moment().count())
 }
 
 /// The caption for the latest loss or rejection among these remarks, which also mentions an earlier
@@ -160,7 +174,11 @@ fn damage(account: &Account, remarks: &[&Remark]) -> Option<Caption> {
         let note = account.run().record.event(EventId(remark.event)).note();
         matches!(note, Some(Testimony::Reject(..)))
     };
-    let mut outcomes = remarks.iter().copied().rev().filter(|remark| remark.is_outcome);
+    // A loss or rejection stays, but a successful retry names a value that is soon out of date.
+    let stays = |remark: &&Remark| {
+        remark.tone != Tone::Fenced || is_rejection(remark) || !is_old(account, remark.event)
+    };
+    let mut outcomes = remarks.iter().copied().rev().filter(|own| own.is_outcome).filter(stays);
     let latest = outcomes.clone().next()?;
     let rejection = outcomes.clone().find(|remark| is_rejection(remark));
     let loss = outcomes.find(|remark| remark.tone == Tone::Harm && !is_rejection(remark));
@@ -195,7 +213,7 @@ fn outage(account: &Account) -> Option<Caption> {
     let no_leader = || "The servers have no working leader.".to_owned();
     let (title, text) = match quorum.leadership {
         _ if quorum.up == 0 => ("All lock servers are down.".into(), ""),
-        _ if !quorum.is_up() => (format!("{}, which is no quorum.", count_up(account)?), ""),
+        _ if !quorum.is_up() => (format!("{}, which is no quorum.", count_up(&quorum)), ""),
         _ if quorum.served.is_empty() && !quorum.cut_off.is_empty() => {
             ("No client can reach a quorum.".into(), "")
         }
@@ -225,12 +243,11 @@ fn state_of_servers(account: &Account) -> Option<String> {
     if quorum.up == quorum.servers || account.has_cuts() || outage(account).is_some() {
         return None;
     }
-    Some(format!("{}, so clients can still reach a quorum.", count_up(account)?))
+    Some(format!("{}, so clients can still reach a quorum.", count_up(&quorum)))
 }
 
-/// Text such as `2 of 3 servers are up`. `None` if the lock service has no quorum system.
-fn count_up(account: &Account) -> Option<String> {
-    let quorum = account.quorum()?;
+/// Text such as `2 of 3 servers are up`.
+fn count_up(quorum: &Quorum) -> String {
     let is = if quorum.up == 1 { "is" } else { "are" };
-    Some(format!("{} of {} servers {is} up", quorum.up, quorum.servers))
+    format!("{} of {} servers {is} up", quorum.up, quorum.servers)
 }

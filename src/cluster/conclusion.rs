@@ -6,7 +6,7 @@ use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate::account::Moment;
 use lockscope_narrate::{self as narrate, Tone};
 
-use crate::caption::{Caption, restates_a_fault};
+use crate::caption::{Caption, is_replaced, restates_a_fault};
 use crate::hand;
 use crate::remarks::Remark;
 use crate::remarks::fault_words::only_sets_the_scene;
@@ -42,6 +42,7 @@ pub(crate) fn conclusion(run: &Run, remarks: &[Remark], outcomes: &[u32]) -> Opt
     let event = end_of_instant(write.event)?;
     let reason = later.rev().find(|remark| !remark.is_routine && remark.event <= event)?;
     let text = match restates_a_fault(run, reason) {
+        _ if is_replaced(run, reason.event, event as usize + 1) => String::new(),
         true => reason.text.clone(),
         false => format!("{} {}", reason.title, reason.text).trim_end().into(),
     };

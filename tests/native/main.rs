@@ -207,6 +207,7 @@ mod out_folder;
 mod playground {
     mod claims;
     mod controls;
+    mod current_captions;
     mod dead_ends;
     mod first_stories;
     mod folded_rows;

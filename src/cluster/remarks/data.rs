@@ -58,12 +58,9 @@ impl Teller<'_> {
                 format!("{} had asked for the value before that.", self.name(other)),
             );
         } else if has_retried {
+            let title = format!("{who} tried again and wrote {value}.");
             let text = "This time it erased nothing.".into();
-            self.conclude(
-                Severity::Prevented,
-                format!("{who} tried again and wrote {value}."),
-                text,
-            );
+            self.say(Severity::Prevented.tone(), title, text).is_outcome = true;
         } else {
             self.mention(title);
         }

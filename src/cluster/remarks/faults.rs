@@ -23,44 +23,46 @@ impl Teller<'_> {
             Progress::HasWritten => "It has already sent its write.",
             Progress::Nothing => "It has no write pending.",
         };
-        self.say(Tone::Calm, format!("{who} is {}.", narrate::stopped(how)), text.into());
-        if client.progress == Progress::HasWritten && self.account.belief(node) != Belief::Waits {
-            self.advise("The dangerous time is between a read and its write.".into());
-        } else if self.is_client(node)
-            && self.account.held().chain(self.account.believed()).all(|own| own.client != node)
+        let advice = if self.run.judgement.metrics.attempts == 0 || !self.is_client(node) {
+            String::new()
+        } else if client.progress == Progress::HasWritten
+            && self.account.belief(node) != Belief::Waits
         {
-            self.advise(format!("For a stale write, pause a client that has the {noun}."));
-        }
+            "The dangerous time is between a read and its write.".into()
+        } else if self.account.held().chain(self.account.believed()).all(|own| own.client != node) {
+            format!("For a stale write, pause a client that has the {noun}.")
+        } else {
+            String::new()
+        };
+        let title = format!("{who} is {}.", narrate::stopped(how));
+        self.say(Tone::Calm, title, text.into()).advice = advice;
     }
 
     pub fn resumes(&mut self, node: ProcId) {
         let (who, noun, client) = (self.name(node), self.noun(), *self.account.node(node));
-        let title = format!("{who} woke up.");
-        match (self.account.belief(node), client.progress) {
+        let (tone, text, advice) = match (self.account.belief(node), client.progress) {
             _ if !self.is_client(node) || self.run.judgement.metrics.attempts == 0 => {
-                self.say(Tone::Calm, title, String::new());
+                (Tone::Calm, String::new(), "")
             }
             _ if self.gets_lapsed_grant(node) => {
                 let text =
                     format!("{who} was granted the {noun} during the pause, and lost it again.");
-                self.say(Tone::Near, title, text);
+                (Tone::Near, text, "")
             }
             (belief, Progress::HasWritten) if belief != Belief::Waits => {
-                self.say(Tone::Calm, title, format!("{who} had sent its write before the pause."));
+                (Tone::Calm, format!("{who} had sent its write before the pause."), "")
             }
             (Belief::Stale | Belief::AsksAgain, _) => {
-                self.say(Tone::Near, title, format!("{who} had lost the {noun} by then."));
+                (Tone::Near, format!("{who} had lost the {noun} by then."), "")
             }
-            (Belief::True, _) => {
-                self.say(Tone::Calm, title, format!("{who}’s {noun} had outlasted the pause."));
-                self.advise("Try a longer pause.".into());
-            }
-            _ => self.say(
+            (Belief::True, _) => (
                 Tone::Calm,
-                title,
-                format!("{who} was not using the {noun} when it paused."),
+                format!("{who}’s {noun} had outlasted the pause."),
+                "Try a longer pause.",
             ),
-        }
+            _ => (Tone::Calm, format!("{who} was not using the {noun} when it paused."), ""),
+        };
+        self.say(tone, format!("{who} woke up."), text).advice = advice.into();
     }
 
     /// Whether a client that wakes in this event goes on to believe in a grant that has already ended.
@@ -83,18 +85,12 @@ impl Teller<'_> {
     }
 
     pub fn restarts(&mut self, node: ProcId) {
-        let title = format!("{} restarted.", self.name(node));
-        match self.forgotten_by(node) {
-            Some(owner) => {
-                let noun = if self.is_independent() { "key" } else { self.noun() };
-                self.say(
-                    Tone::Near,
-                    title,
-                    format!("It had forgotten {}’s {noun}.", self.name(owner)),
-                );
-            }
-            None => self.say(Tone::Calm, title, String::new()),
-        }
+        let noun = if self.is_independent() { "key" } else { self.noun() };
+        let (tone, text) = match self.forgotten_by(node) {
+            Some(owner) => (Tone::Near, format!("It had forgotten {}’s {noun}.", self.name(owner))),
+            None => (Tone::Calm, String::new()),
+        };
+        self.say(tone, format!("{} restarted.", self.name(node)), text);
     }
 
     /// A delayed request will have an outcome of its own, but after a lost one this is all that happens.
@@ -134,10 +130,7 @@ impl Teller<'_> {
                 let noun = narrate::edit_text(run.names(), edit, edit.fault.says);
                 let title =
                     format!("At {}: {}.", narrate::moment(event.at), noun.trim_end_matches('.'));
-                self.say(Tone::Calm, title, String::new());
-                if let Some(last) = self.remarks.last_mut() {
-                    last.has_time = true;
-                }
+                self.say(Tone::Calm, title, String::new()).has_time = true;
                 return;
             }
         };

@@ -12,19 +12,17 @@ use super::teller::Teller;
 impl Teller<'_> {
     pub fn believes(&mut self, node: ProcId, grant: Grant) {
         let (who, noun) = (self.name(node), self.noun());
-        match self.stale_other(node).filter(|other| !self.client(*other).was_paused) {
-            Some(other) => {
-                let title = format!(
-                    "{who} got the {noun} while {} still thinks it has it, although it was not paused.",
-                    self.name(other)
-                );
-                let token = self.repeated_token(&who, grant).map(|(_, why)| why);
-                self.surprise(title, token.unwrap_or_default());
-            }
-            None if let Some((title, why)) = self.repeated_token(&who, grant) => {
-                self.say(Tone::Near, title, why)
-            }
-            None => self.mention(format!("{who} got the {noun}.")),
+        let repeated = self.repeated_token(&who, grant);
+        // After a pause, a second holder is what the learner expects.
+        if let Some(other) = self.stale_other(node).filter(|other| !self.client(*other).was_paused)
+        {
+            let other = self.name(other);
+            let title = format!("{who} got the {noun} while {other} still thought it had it.");
+            self.surprise(title, repeated.unwrap_or_default().1);
+        } else if let Some((title, why)) = repeated {
+            self.say(Tone::Near, title, why);
+        } else {
+            self.mention(format!("{who} got the {noun}."));
         }
     }
 
@@ -77,14 +75,13 @@ impl Teller<'_> {
         };
         let client = *self.account.node(node);
         let is_unnoticed = self.account.stale().any(|hold| hold.grant == grant);
-        match (is_unnoticed, client.is_halted()) {
-            (true, true) => {
-                self.say(Tone::Near, title, format!("{who} was paused, so it did not notice."))
-            }
-            (true, false) => self.say(Tone::Near, title, String::new()),
-            _ if kind == LossKind::SessionEnded && !client.is_down() => {}
-            _ => self.say(Tone::Calm, title, String::new()),
-        }
+        let (tone, text) = match (is_unnoticed, client.is_halted()) {
+            (true, true) => (Tone::Near, format!("{who} was paused, so it did not notice.")),
+            (true, false) => (Tone::Near, String::new()),
+            _ if kind == LossKind::SessionEnded && !client.is_down() => return,
+            _ => (Tone::Calm, String::new()),
+        };
+        self.say(tone, title, text);
     }
 
     /// The words " at the next tick after its 4 s timeout", if that is why a client's session ended
@@ -153,20 +150,15 @@ impl Teller<'_> {
                 Some(Testimony::Ask { .. }) => Some(false),
                 _ => (matches!(event.what, What::End(0))).then_some(false),
             });
-        self.client(node).ignores_loss = writes == Some(true);
-        let (who, noun) = (self.name(node), self.noun());
-        let text = match writes {
-            Some(true) => "Its program did not check that, and went on.",
-            _ => "",
-        };
+        let goes_on = writes == Some(true);
         let is_suspended = is_suspension(self.run, self.id);
+        self.client(node).ignores_loss = goes_on;
         self.client(node).is_suspended = is_suspended;
+        let (who, noun) = (self.name(node), self.noun());
         let state = if is_suspended { "suspended" } else { "lost" };
-        self.say(
-            Tone::Near,
-            format!("{who}’s library reported the {noun} as {state}."),
-            text.into(),
-        );
+        let title = format!("{who}’s library reported the {noun} as {state}.");
+        let text = if goes_on { "Its program did not check that, and went on." } else { "" };
+        self.say(Tone::Near, title, text.into());
     }
 
     /// Tells how a suspension has ended.

@@ -36,7 +36,7 @@ pub struct Remark {
 /// What earlier remarks have told of a client. How things stand is in the account.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Told {
-    /// It has been paused since it got its lock.
+    /// It has been paused since it asked for its lock, which may be granted during that pause.
     pub was_paused: bool,
     /// Its library has reported the loss of the lock, and its program goes on.
     pub ignores_loss: bool,
@@ -79,9 +79,11 @@ impl<'r> Teller<'r> {
         let client = &mut self.clients[usize::from(event.node.0)];
         match (&event.what, event.note()) {
             (_, Some(Testimony::Believe(..))) => {
-                (client.ignores_loss, client.was_paused, client.watched) = (false, false, None)
+                (client.ignores_loss, client.watched) = (false, None)
             }
-            (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => client.watched = None,
+            (_, Some(Testimony::Ask { ask: Ask::Acquire, .. })) => {
+                (client.was_paused, client.watched) = (false, None)
+            }
             (What::Halt(..), _) => client.was_paused = true,
             (What::Crash(_), _) => *client = Told::default(),
             _ => {}
@@ -133,54 +135,32 @@ impl<'r> Teller<'r> {
         self.run.names().wording.lock
     }
 
-    pub fn say(&mut self, tone: Tone, title: String, text: String) {
-        let (event, title, text, advice) =
-            (self.id.0, capital(&title), capital(&text), String::new());
-        self.remarks.push(Remark {
-            event,
+    /// Adds a remark on the current event, and returns it for further changes.
+    pub fn say(&mut self, tone: Tone, title: String, text: String) -> &mut Remark {
+        self.remarks.push_mut(Remark {
+            event: self.id.0,
             tone,
-            title,
-            text,
-            advice,
+            title: capital(&title),
+            text: capital(&text),
+            advice: String::new(),
             is_outcome: false,
             is_surprise: false,
             is_routine: false,
             has_time: false,
-        });
+        })
     }
 
     /// Tells what the event has done to the data, in the colour that it has everywhere.
     pub fn outcome(&mut self, title: String, text: String) {
-        self.conclude(Severity::of_event(self.run, self.ledger, self.id), title, text);
-    }
-
-    pub fn conclude(&mut self, severity: Severity, title: String, text: String) {
-        self.say(severity.tone(), title, text);
-        if let Some(last) = self.remarks.last_mut() {
-            last.is_outcome = true;
-        }
-    }
-
-    /// Adds advice to the last remark.
-    pub fn advise(&mut self, advice: String) {
-        if let Some(last) =
-            self.remarks.last_mut().filter(|_| self.run.judgement.metrics.attempts > 0)
-        {
-            last.advice = advice;
-        }
+        let severity = Severity::of_event(self.run, self.ledger, self.id);
+        self.say(severity.tone(), title, text).is_outcome = true;
     }
 
     pub fn surprise(&mut self, title: String, text: String) {
-        self.say(Tone::Near, title, text);
-        if let Some(last) = self.remarks.last_mut() {
-            last.is_surprise = true;
-        }
+        self.say(Tone::Near, title, text).is_surprise = true;
     }
 
     pub fn mention(&mut self, title: String) {
-        self.say(Tone::Calm, title, String::new());
-        if let Some(last) = self.remarks.last_mut() {
-            last.is_routine = true;
-        }
+        self.say(Tone::Calm, title, String::new()).is_routine = true;
     }
 }

@@ -254,9 +254,7 @@ impl State {
 
     /// The last thing that has happened in the run on screen, in words.
     pub(crate) fn remark(&self) -> Option<Remark> {
-        let is_news =
-            |remark: &&Remark| !remark.is_routine && Some(remark.event) <= self.head().event;
-        self.show().cluster().remarks().iter().rfind(is_news).cloned()
+        self.remarks().pop()
     }
 
     /// What has happened so far, without what every run has.

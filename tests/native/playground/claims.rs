@@ -120,12 +120,10 @@ const ON_LOCKS: &[Claim] = &[
     ("{} {} {}’s lock", |r, w| {
         r.lost_lock(w[2]).is_some_and(|(_, why)| why == TruthEnd::Removed(r.node(w[0])))
     }),
-    ("{} got the {} while {} still thinks it has it, although it was not paused", |r, w| {
+    ("{} got the {} while {} still thought it had it", |r, w| {
         let got = r.last_of(r.node(w[0]), |e| matches!(e.note(), Some(Testimony::Believe(..))));
         let (then, other) = (&r.past[..got], r.node(w[2]));
-        let own = then.iter().rev().filter(|event| event.node == other);
-        let mut since = own.take_while(|e| !matches!(e.note(), Some(Testimony::Believe(..))));
-        is_stale(then, other) && !since.any(|event| matches!(event.what, What::Halt(..)))
+        is_stale(then, other) && !is_paused(then, other)
     }),
     ("{}’s keys fell below a quorum", |r, w| r.lost_lock(w[0]).is_some()),
     ("{}’s {} expired", |r, w| matches!(r.lost_lock(w[0]), Some((_, TruthEnd::Expired(_))))),
@@ -743,7 +741,7 @@ impl<'r> Reality<'r> {
 }
 
 /// The words in the places of a pattern's `{}`, if the sentence has that pattern.
-fn filled<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
+pub fn filled<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
     let Some((head, rest)) = pattern.split_once("{}") else {
         return (pattern == sentence).then(Vec::new);
     };

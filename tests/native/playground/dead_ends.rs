@@ -92,14 +92,14 @@ pub fn check_time_stops(learner: &Learner) -> Result<(), String> {
     Ok(())
 }
 
-fn unguided_at(tab: usize, millis: u64) -> Learner {
+pub fn unguided_at(tab: usize, millis: u64) -> Learner {
     let mut learner = Learner::guided(tab);
     learner.press(Press::Free);
     learner.playback(PlaybackAction::Seek(Micros::from_millis(millis)));
     learner
 }
 
-fn node(learner: &Learner, id: &str) -> ProcId {
+pub fn node(learner: &Learner, id: &str) -> ProcId {
     learner.run().names().find(id).unwrap()
 }
 
