@@ -355,14 +355,14 @@ impl Narrator<'_> {
         } else {
             "This operation adds another inconsistency."
         };
-        harm.to_string() + &self.began_with(event, culprit)
+        harm.to_string() + &self.stale_before(event, culprit)
     }
 
-    /// A sentence to append if an earlier operation began the corruption that an event completes.
-    pub fn began_with(&self, event: EventId, culprit: EventId) -> String {
-        match event == culprit {
-            true => String::new(),
-            false => format!(" The problem began with {}.", self.named(culprit)),
+    /// A sentence to append if a stale operation came before the event that completes a corruption.
+    pub fn stale_before(&self, event: EventId, culprit: EventId) -> String {
+        match event != culprit && self.is_stale(culprit) {
+            true => format!(" Before that came {}.", self.named(culprit)),
+            false => String::new(),
         }
     }
 

@@ -123,8 +123,8 @@ impl Narrator<'_> {
         let is_removal = cause.losses.iter().any(|loss| matches!(loss.kind, LossKind::Removed(_)));
         let said = [
             self.cause_in_words(cause),
-            self.stranger().filter(|_| !is_removal),
             self.overlap(),
+            self.stranger().filter(|_| !is_removal),
             self.worked_without_lock().filter(|_| ending == Ending::NearMiss),
             Some(what),
             self.broken_rule(),
@@ -303,7 +303,7 @@ impl Narrator<'_> {
             Some(Testimony::Accept(..)) => "left the data inconsistent",
             _ => "saw inconsistent data",
         };
-        let (operation, began) = (self.named(event), self.began_with(event, culprit));
+        let (operation, began) = (self.named(event), self.stale_before(event, culprit));
         let more = self.circumstances(culprit);
         Some(format!("{operation} {effect} because critical sections interleaved.{began}{more}"))
     }
@@ -322,7 +322,7 @@ impl Narrator<'_> {
         }
         let culprit = culprit.unwrap_or(event);
         let (write, value) = (self.named(event), self.overwritten(event, lost));
-        let (began, more) = (self.began_with(event, culprit), self.circumstances(culprit));
+        let (began, more) = (self.stale_before(event, culprit), self.circumstances(culprit));
         Some(format!("{write} overwrote {value}.{began}{more}"))
     }
 

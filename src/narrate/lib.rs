@@ -44,6 +44,7 @@ mod summary;
 pub mod sweep;
 mod sweep_export;
 mod terminal_log;
+mod text_table;
 mod typed_commands;
 mod unprotected;
 mod values;
@@ -55,11 +56,11 @@ mod work;
 
 pub use account::Tone;
 pub use articles::with_article;
-pub use cause::{Loss, LossKind};
+pub use cause::{Loss, LossKind, program_line, request_behind};
 pub use comparison::{differing, divergence};
 pub use csv::csv_field;
 pub use edit::{edit_sentence, edit_text};
-pub use evidence::{Evidence, EvidenceRow, program_line, request_behind};
+pub use evidence::{Evidence, EvidenceRow};
 pub use exhaustive::{bounds, without_pause};
 pub use findings::{findings, lost_counter};
 pub use format::{

@@ -11,6 +11,7 @@ use super::format::{fits_two_decimals, moment_with, one_line};
 use super::headline::explained;
 use super::narrator::Narrator;
 use super::sentence::{is_logged, sentence};
+use super::text_table::{Align, table};
 use super::typed_commands::typed_commands;
 use super::verdict_counts::{Count, counts};
 
@@ -228,32 +229,4 @@ fn section(text: &mut String, title: &str, body: &str) {
     if !body.is_empty() {
         let _ = write!(text, "\n{title}\n{body}");
     }
-}
-
-#[derive(Clone, Copy)]
-pub(super) enum Align {
-    Left,
-    Right,
-}
-
-/// Formats columns two spaces apart, without trailing padding.
-pub(super) fn table(rows: &[Vec<String>], aligns: &[Align], indent: &str) -> String {
-    let width = |column: usize| {
-        let cells = rows.iter().filter_map(|row| row.get(column));
-        cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
-    };
-    let widths: Vec<usize> = (0..aligns.len()).map(width).collect();
-    let mut text = String::new();
-    for row in rows {
-        let mut line = indent.to_string();
-        for ((cell, align), width) in row.iter().zip(aligns).zip(&widths) {
-            match align {
-                Align::Left => line.push_str(&format!("{cell:<width$}  ")),
-                Align::Right => line.push_str(&format!("{cell:>width$}  ")),
-            }
-        }
-        text.push_str(line.trim_end());
-        text.push('\n');
-    }
-    text
 }

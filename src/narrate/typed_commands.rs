@@ -29,7 +29,7 @@ pub(super) fn typed_commands(run: &Run) -> BTreeMap<EventId, String> {
         return lines;
     }
     let replies = replies(run);
-    for turn in run.turns() {
+    for turn in &run.turns().all {
         let ProgramLine { client, written_in, index, .. } = turn.line;
         let text = programs[usize::from(client.0)][written_in].get(index);
         let Some(command) = text.and_then(|text| command_of(text)) else { continue };

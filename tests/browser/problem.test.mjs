@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { lockscope } from "./cli.mjs";
+import { eventually } from "./engines/poll.mjs";
 import { page, sample, shot } from "./lib.mjs";
 import { problemFiles, problemPage } from "./problems.mjs";
 import { openToday } from "./story.mjs";
@@ -46,6 +47,23 @@ test("an attack is the terminal's, marks its line and plays to the harm", page(a
   assert.equal(plain(await tab.locator("#report").innerText()), report);
   await field(tab).press("Enter");
   assert.equal(await tab.locator(".editor-lines .has-fault").count(), 0);
+}));
+
+test("a row of the executed lines leads to its line and to its moment", page(async ({ open }) => {
+  const tab = await openProblem(open, PAUSE);
+  await attack(tab);
+  const { failed } = await lockscope(["attack", PAUSE.id, "-"], await field(tab).inputValue()).catch((error) => JSON.parse(error.stdout));
+  const rows = tab.getByRole("list", { name: "Executed lines" }).getByRole("button");
+  assert.equal(await rows.count(), failed.evidence.length);
+  for (const [index, { who, line, code, at_us: at }] of failed.evidence.entries()) {
+    if (line === null) continue;
+    assert.ok(plain(await rows.nth(index).innerText()).includes(`${who} line ${line} ${code}`));
+    await rows.nth(index).press("Enter");
+    await tab.locator(`.editor-lines [data-line="${line}"] .step-badges`, { hasText: who }).waitFor();
+    await eventually(async () => assert.ok(Math.abs(await tab.getByRole("slider").getAttribute("aria-valuenow") - at / 1e6) < 0.06));
+  }
+  await field(tab).press("Enter");
+  await rows.first().waitFor({ state: "detached" });
 }));
 
 test("a solution outlasts a reload, passes by keyboard, and is marked on the start page", page(async ({ open }) => {

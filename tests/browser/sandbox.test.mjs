@@ -69,7 +69,7 @@ test("five answers on a phone give the incident, and a switch stops the stale wr
   await tab.getByRole("slider").press("End");
   assert.match(await verdict(tab).innerText(), /^Missed work/);
   await verdict(tab).getByRole("button").first().tap();
-  assert.match(await tab.locator("#verdict-details").innerText(), /reject/);
+  await tab.getByRole("list", { name: "Executed lines" }).getByText(/→ rejected/).waitFor();
   assert.ok((await sideways(tab)) <= 0);
 }));
 

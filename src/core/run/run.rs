@@ -17,7 +17,7 @@ use crate::judge::{
     Grant, Interval, Judge, Judgement, LockId, Operation, OwnEvent, SessionState, Testimony, Token,
 };
 use crate::sim::budget::Overflow;
-use crate::sim::turns::Turn;
+use crate::sim::turns::Turns;
 use crate::sim::{
     Discard, Event, EventId, Limit, Micros, MsgId, ProcId, Record, Table, What, World,
 };
@@ -63,7 +63,7 @@ pub struct Run {
     overflow: Option<Overflow>,
     commits: Commits,
     keyframes: Vec<World<Locks>>,
-    turns: OnceCell<Vec<Turn>>,
+    turns: OnceCell<Turns>,
     opaque_ids: OnceCell<Table<String, OpaqueId>>,
     presentation: OnceCell<Arc<dyn Presentation>>,
     interval_index: IntervalIndex,
@@ -170,8 +170,9 @@ impl Run {
     }
 
     /// The instructions that the clients executed, in order. The first call replays the run.
-    pub fn turns(&self) -> &[Turn] {
-        self.turns.get_or_init(|| self.compiled.world().replay_turns())
+    pub fn turns(&self) -> &Turns {
+        self.turns
+            .get_or_init(|| Turns::new(self.compiled.world().replay_turns(), &self.record.events))
     }
 
     /// A stretch of the intervals. It has every truth and belief that is open at this event.

@@ -64,5 +64,5 @@ pub use rng::{Purpose, keyed, up_to};
 pub use scanner::{Lexeme, LineError, Scanner};
 pub use suggestions::{instead, list, meant};
 pub use time::{Clock, ClockKind, Clocks, Local, Micros, Ratio};
-pub use turns::{ProgramLine, Return, Turn};
+pub use turns::{ProgramLine, Return, Turn, Turns};
 pub use world::{MOST_AT_ONCE, MOST_EVENTS, World};

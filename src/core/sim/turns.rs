@@ -3,9 +3,11 @@
 
 use std::ops::Range;
 
+use super::collections::Table;
 use super::domain::{EventId, MsgId, ProcId};
 use super::process::Waiting;
 use super::program::{Outcome, Pc};
+use super::record::{Event, What};
 use super::time::Micros;
 
 /// A source line of a client's program, and the task that executed it.
@@ -53,6 +55,54 @@ pub struct Return {
     pub outcome: Outcome,
     /// The message that ended the call, if one did.
     pub reply: Option<MsgId>,
+}
+
+/// The turns of a whole run, with an index by task.
+#[derive(Debug)]
+pub struct Turns {
+    /// In the order of execution.
+    pub all: Vec<Turn>,
+    by_task: Table<(ProcId, usize), Vec<usize>>,
+    /// For each call that never returns, the end of its task or the crash of its client.
+    abandoned: Table<usize, EventId>,
+}
+
+impl Turns {
+    pub(crate) fn new<N>(all: Vec<Turn>, events: &[Event<N>]) -> Turns {
+        let (mut by_task, mut abandoned) = (Table::<_, Vec<usize>>::new(), Table::new());
+        for (index, turn) in all.iter().enumerate() {
+            let ProgramLine { client, task, .. } = turn.line;
+            by_task.entry((client, task)).or_default().push(index);
+            let ends = |event: &Event<N>| match event.what {
+                What::End(own) => event.node == client && (own == 0 || own == task),
+                _ => event.node == client && matches!(event.what, What::Crash(_)),
+            };
+            let first = turn.events.start.0;
+            if turn.waiting.is_some()
+                && turn.returned.is_none()
+                && let Some(later) = events[first as usize..].iter().position(ends)
+            {
+                abandoned.insert(index, EventId(first + later as u32));
+            }
+        }
+        Turns { all, by_task, abandoned }
+    }
+
+    /// The turns of a client's tasks that are under way in an event, those that end there included.
+    pub fn under_way(&self, client: ProcId, id: EventId) -> impl Iterator<Item = &Turn> + Clone {
+        let tasks = self.by_task.iter().filter(move |((own, _), _)| *own == client);
+        tasks.filter_map(move |(_, indices)| {
+            let begun = indices.partition_point(|index| self.all[*index].events.start <= id);
+            let index = indices[begun.checked_sub(1)?];
+            let turn = &self.all[index];
+            let end = match (&turn.returned, turn.waiting) {
+                (Some(returned), _) => returned.events.end.max(turn.events.end),
+                (None, Some(_)) => self.abandoned.get(&index).copied().unwrap_or(EventId(u32::MAX)),
+                (None, None) => turn.events.end,
+            };
+            (id < end).then_some(turn)
+        })
+    }
 }
 
 #[derive(Clone, Default, Debug)]

@@ -116,7 +116,7 @@ impl Loss {
 }
 
 /// The events from `last` back to `first`.
-pub(crate) fn between(
+pub(super) fn between(
     run: &Run,
     first: EventId,
     last: EventId,

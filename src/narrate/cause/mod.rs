@@ -6,17 +6,21 @@
 //! |---|---|---|---|
 //! | of a harm | `trace.rs` | `loss.rs` | `words.rs` |
 //! | of a stall | `obstacle.rs` | `vote.rs`, `retention.rs`, `rows.rs` | `obstacle_words.rs` |
+//!
+//! `request.rs` finds the request behind an event, and the program line that sent it.
 
 mod faults;
 mod loss;
 mod obstacle;
 mod obstacle_words;
+mod request;
 mod retention;
 mod rows;
 mod trace;
 mod vote;
 mod words;
 
-pub(crate) use loss::between;
 pub use loss::{Loss, LossKind};
+pub(crate) use request::turn_behind;
+pub use request::{program_line, request_behind};
 pub(crate) use trace::Cause;

@@ -66,7 +66,7 @@ impl<'r> Narrator<'r> {
     }
 
     /// What a node has stated up to an event, the latest first.
-    pub(crate) fn notes_of(
+    pub(super) fn notes_of(
         &self,
         node: ProcId,
         last: EventId,
@@ -136,7 +136,7 @@ impl<'r> Narrator<'r> {
                     || note.meaning() == Some(EventMeaning::Overdue)
             };
             notes.any(|note| is_expiry(note) && note.client() == Some(*client))
-                && crate::request_behind(self.run, id, *client).is_none()
+                && super::request_behind(self.run, id, *client).is_none()
         };
         gone.map(|seat| seat.client).filter(has_lapsed).collect()
     }

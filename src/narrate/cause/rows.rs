@@ -48,7 +48,11 @@ impl<'r> Narrator<'r> {
         };
         let since =
             self.reports(id).find(|(_, report)| ends(report)).map_or(EventId(0), |(end, _)| end);
-        let mut turns = self.turns_of(client, id).take_while(|turn| turn.events.start >= since);
+        let all = &self.run.turns().all;
+        let begun = all[..all.partition_point(|turn| turn.events.start <= id)].iter().rev();
+        let mut turns = begun
+            .take_while(|turn| turn.events.start >= since)
+            .filter(|turn| turn.line.client == client);
         turns.find(|turn| {
             let code = self.code(turn.line).to_lowercase();
             code.starts_with("begin") || code.starts_with("start transaction")

@@ -10,6 +10,7 @@ use super::loss::{Loss, LossKind};
 use super::trace::Cause;
 use crate::facts::{Strike, StrikeKind};
 use crate::format::{and, quoted, span, stopped, times};
+use crate::headline_clauses::removed;
 use crate::narrator::Narrator;
 
 impl Narrator<'_> {
@@ -80,7 +81,7 @@ impl Narrator<'_> {
             }
             LossKind::Evicted(_) => format!("An administrator deleted {held}"),
             LossKind::Removed(by) => {
-                format!("{} {} {held}", self.name(by), crate::removed(self.run, loss.event))
+                format!("{} {} {held}", self.name(by), removed(self.run, loss.event))
             }
             LossKind::Released | LossKind::StrayRelease
                 if is_overwrite(&self.run.record, loss.event) =>

@@ -7,8 +7,7 @@ use lockscope_core::run::event;
 use lockscope_core::sim::{Instr, Line, Outcome, ProcId, ProgramLine, Table, Turn, sort_by_key};
 use lockscope_core::systems::Op;
 
-use super::Focus;
-use super::steps::{PROMPT, Step};
+use super::steps::{Focus, PROMPT, Step};
 use crate::narrator::Narrator;
 
 const MOST_ROWS: usize = 16;
@@ -50,7 +49,7 @@ enum Rank {
     /// An assignment, and a refusal that a later attempt follows.
     Computation,
     Routine,
-    /// Its line has the same result in an earlier row and in a later one.
+    /// It is one of many alike, or a loop that began before all that the verdict speaks of.
     Repeat,
 }
 
@@ -125,6 +124,19 @@ impl<'r> Narrator<'r> {
             (is_poll || verb == Some(Ask::Acquire.kind()))
                 && later.iter().any(|other| other.shape.line == shape.line)
         };
+        // The round that leads to a key step is the one that matters.
+        let is_repeated = || {
+            later.iter().take_while(|other| other.shape.key.is_none()).any(is_same)
+                && !earlier
+                    .iter()
+                    .rev()
+                    .take_while(|other| !is_same(other))
+                    .any(|other| other.shape.key.is_some())
+        };
+        let is_old = || {
+            let is_before_keys = focus.keys.iter().all(|key| step.before < *key);
+            step.repeats.is_some() && is_before_keys && Some(focus.until) != self.last()
+        };
         let leads_to_change = || {
             let mut next = later.iter().take_while(|other| other.shape.branch.is_none());
             next.any(|other| {
@@ -136,7 +148,7 @@ impl<'r> Narrator<'r> {
             Some(_) => Rank::Call,
             None if shape.key.is_some() => Rank::Key,
             None if is_stuck && later.is_empty() && step.repeats.is_none() => Rank::Key,
-            None if later.iter().any(is_same) && earlier.iter().rev().any(is_same) => Rank::Repeat,
+            None if is_old() || is_repeated() && earlier.iter().rev().any(is_same) => Rank::Repeat,
             None if shape.outcome == Some(Outcome::Refused) && is_retried() => Rank::Computation,
             None if shape.branch.is_none() => self.rank_of_action(step),
             None if step.repeats.is_none() && !self.tests_outcome(step) && leads_to_change() => {

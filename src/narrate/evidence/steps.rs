@@ -6,17 +6,26 @@ use lockscope_core::judge::EventMeaning::{
 };
 use lockscope_core::judge::{Ask, Reason, SessionState, Testimony, TruthEnd, Weight};
 use lockscope_core::sim::{
-    EventId, Micros, MsgId, Outcome, ProcId, Return, Table, Turn, What, sort_by_key,
+    EventId, Micros, MsgId, Outcome, ProcId, Return, Set, Table, Turn, What, sort_by_key,
 };
 
-use super::Focus;
-use super::request::{request_behind, turn_behind};
 use crate::adversary::request_of;
+use crate::cause::{request_behind, turn_behind};
 use crate::facts::{Strike, StrikeKind, strikes};
 use crate::narrator::Narrator;
 
 /// What happens within this time is one step.
 pub(super) const PROMPT: Micros = Micros::from_millis(500);
+
+/// The part of a run that the evidence covers.
+pub(super) struct Focus {
+    pub clients: Set<ProcId>,
+    /// The events that the verdict's sentences speak of.
+    pub keys: Set<EventId>,
+    /// The edits of the faults that matter.
+    pub faults: Set<usize>,
+    pub until: EventId,
+}
 
 /// A future row.
 #[derive(Clone)]
@@ -108,7 +117,7 @@ impl<'r> Narrator<'r> {
             turn.events.start <= focus.until
                 || turn.at <= end && turn.events.is_empty() && Some(focus.until) == self.last()
         };
-        let turns = self.run.turns().iter().take_while(is_in_time);
+        let turns = self.run.turns().all.iter().take_while(is_in_time);
         let (mut lines, mut step_of) = (Vec::<Vec<&Turn>>::new(), Table::new());
         let mut latest = Table::new();
         for turn in turns.filter(|turn| focus.clients.contains(&turn.line.client)) {

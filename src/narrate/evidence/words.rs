@@ -4,7 +4,7 @@ use lockscope_core::judge::{BeliefEnd, EventMeaning, Finding, Mode, Testimony};
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::{EventId, Expr, Instr, MessageFault, Table, Turn, What};
 
-use super::EvidenceRow;
+use super::rows::EvidenceRow;
 use super::steps::{PROMPT, Step};
 use crate::articles::sentence_case;
 use crate::facts::{Strike, StrikeKind};

@@ -1,12 +1,13 @@
 //! What a verdict names as its cause, and what it says that it has checked.
 
-use lockscope_narrate::headline;
+use lockscope_narrate::{explained, headline};
 
 use crate::support::{Case, counters};
 
 #[track_caller]
 fn says(case: &Case, word: &str, parts: &[&str]) {
-    let verdict = headline(&case.run());
+    let (mut verdict, evidence) = explained(&case.run());
+    verdict.rest += &evidence.text();
     let fits =
         verdict.word.starts_with(word) && parts.iter().all(|part| verdict.rest.contains(part));
     assert!(fits, "{} {}", verdict.word, verdict.rest);
@@ -57,10 +58,10 @@ fn work_after_a_failed_acquire_is_not_safe() {
 }
 
 #[test]
-fn a_lost_update_says_that_its_writer_never_had_the_lock() {
+fn a_lost_update_shows_that_its_writer_never_had_the_lock() {
     let case =
         counters("lease", "acquire within 1s; read x; work 6s; write x = x + 1; release", "1s");
-    says(&case, "Lost update", &["Client B failed to get the lock"]);
+    says(&case, "Lost update", &["acquire within 1s → timeout"]);
 }
 
 #[test]
@@ -98,7 +99,7 @@ fn a_watch_on_a_missing_entry_never_fires() {
     says(
         &case.set("lock.await", "wait"),
         "No progress",
-        &["had already gone when “exists lock-0” (line 6) arrived"],
+        &["watch → refused", "await → has not returned"],
     );
 }
 
@@ -122,7 +123,7 @@ fn a_forgotten_entry_is_the_cause_of_the_whole_wait() {
 #[test]
 fn an_overwrite_is_no_deletion() {
     let case = two("redis", "SET lock 1 NX; work 3s", "1s", "SET lock 2; work 1s");
-    says(&case, "Near miss", &["Client B overwrote Client A's lock with “SET lock 2” (line 1)."]);
+    says(&case, "Near miss", &["Client B overwrote Client A's lock."]);
     assert!(!lockscope_narrate::log(&case.run()).contains("without being asked"));
 }
 
@@ -131,13 +132,7 @@ fn the_wrongful_takeover_is_named_before_the_rightful_one() {
     let takes_over = |value| format!("DEL lock; SET lock {value} NX; work 5s");
     let case = two("redis", "SET lock 1 NX; work 9s", "2s", &takes_over(2));
     let case = case.client("client-c", "3s", &takes_over(3)).edits("at 1s kill client-a");
-    says(
-        &case,
-        "Near miss",
-        &[
-            "Client C had never held the lock, but its release deleted Client B's lock with “DEL lock”",
-        ],
-    );
+    says(&case, "Near miss", &["Client C deleted Client B's lock."]);
 }
 
 #[test]
@@ -145,11 +140,7 @@ fn a_waiter_that_keeps_a_dead_holders_key_alive_is_named() {
     let waits = "loop; SET lock 2 NX PX 5000; if ok break; PEXPIRE lock 5000; sleep 1s; end";
     let case =
         two("redis", "SET lock 1 NX PX 5000; work 9s", "2s", waits).edits("at 1s kill client-a");
-    says(
-        &case,
-        "No progress",
-        &["Client B renews it for Client A with “PEXPIRE lock 5000” (line 4)"],
-    );
+    says(&case, "No progress", &["Client B renews it for Client A", "PEXPIRE lock 5000 → ok"]);
 }
 
 #[test]

@@ -39,11 +39,15 @@ fn the_loss_of_the_only_write_is_no_half_finished_update() {
 #[test]
 fn a_flawed_row_is_told_with_its_two_holders_and_the_lost_data() {
     let case = lease_row(TAKES_ROW, "5s", SWEEPS).client("client-b", "6s", TAKES_ROW);
-    let verdict = headline(&case.edits("pause client-a before write#1 for 10s").run());
+    let (verdict, evidence) =
+        lockscope_narrate::explained(&case.edits("pause client-a before write#1 for 10s").run());
     assert!(verdict.word.starts_with("Lost update"), "{}", verdict.word);
     assert!(
         verdict.rest.contains("two holders at once")
-            && verdict.rest.contains("Sweeper deleted row 1")
+            && evidence
+                .rows
+                .iter()
+                .any(|row| row.who == "Sweeper" && row.what.contains("deletes row 1"))
             && verdict.rest.ends_with("which Client A never read."),
         "{}",
         verdict.rest

@@ -181,7 +181,7 @@ fn a_verdict_shows_the_work_that_outlasts_a_lease() {
 
 #[test]
 fn a_livelock_is_explained_by_all_its_rounds() {
-    let says = ["W01 line 5 if head == n break → false; in 13 rounds", "W02 line 7 delete"];
+    let says = ["W01 line 5 if head == n break → false", "W02 line 7 delete"];
     assert_verdict("livelock", &[], &says, &[]);
 }
 
@@ -244,4 +244,24 @@ fn a_delayed_reply_is_shown_with_its_request_and_with_the_branch_on_it() {
         "8.35 s A line 10 write seats = 8 → ok; overwrites Client B's write",
     ];
     assert_verdict("check-is-left-out.md", &[], &says, &[]);
+}
+
+#[test]
+fn the_rows_of_public_incidents_have_the_step_that_goes_wrong() {
+    for (name, says) in [
+        (
+            "timeout-is-not-tested.md",
+            &["acquire within 10s → timeout", "overwrites Client A's"][..],
+        ),
+        ("delete-is-not-retried.md", &["reply lock-1; mine = 1", "0000000001 → closed"]),
+        ("timeouts-differ.md", &["span_ms = 4000", "if refused stop → true"]),
+        ("zero-is-true.md", &["refused; reply 0; Redis renews Client A's lease"]),
+        ("quorum-of-those-reached.md", &["need = 2, votes = 2", "need = 3, votes = 3"]),
+        ("election-runs-once.md", &["A, election line 9 let active = 0", "cuts Client B off"]),
+        ("expired-key-is-not-claimed.md", &["C line 6", "B line 6", "seen = 10000"]),
+        ("session-lock-outlives-rollback.md", &["ROLLBACK → ok", "has not returned"]),
+        ("each-attempt-counts-anew.md", &["starts counting 20 s on its own clock; in 40 rounds"]),
+    ] {
+        assert_verdict(name, &[], says, &["no work got done", "began with", "new version"]);
+    }
 }

@@ -77,7 +77,7 @@ fn the_headline_tells_harm_from_luck_from_a_fence() {
             inevitable,
             Tone::Harm,
             "Lost update.",
-            "began with Client A's stale write (balance = 90, token 41)",
+            "Before that came Client A's stale write (balance = 90, token 41)",
         ),
         (
             transfer().edits("set resource.check token"),

@@ -8,9 +8,9 @@ pub(super) const LOCK_CLIENT_EVENTS: &[EventSpec] = &[OBSERVE, TAKE_OVER, HEARTB
 pub(super) const OBSERVE: EventSpec = EventSpec {
     kind: "observe",
     meaning: EventMeaning::Other,
-    about: "A waiter sees a new version of the record.",
+    about: "A waiter begins to watch a version of the record.",
     weight: Weight::Step,
-    says: "{node} sees a new version of the record, so it starts counting {span} on its own clock.",
+    says: "{node} notes the record's version, and starts counting {span} on its own clock.",
     mark: None,
 };
 

@@ -13,7 +13,6 @@ use lockscope_state::strings::{PICTURE_IS_OLD, problem as strings};
 use lockscope_state::{Action, State};
 use yew::prelude::*;
 
-use super::programs::field_id;
 use crate::browser;
 use crate::browser::animation::use_animation;
 use crate::browser::dispatch::{Shared, use_page};
@@ -116,7 +115,7 @@ fn reveal_row(place: Option<(usize, usize)>) {
         return browser::reveal("stage");
     }
     let Some((role, index)) = place else { return };
-    let selector = format!(".editor-field:has(#{}) [data-line='{}']", field_id(role), index + 1);
+    let selector = format!(":nth-child({} of .role) [data-line='{}']", role + 1, index + 1);
     if let Some(line) = browser::document().and_then(|page| page.query_selector(&selector).ok()?) {
         browser::scroll_into_sight(&line);
     }

@@ -15,7 +15,7 @@ pub fn executed_lines(evidence: &Evidence, on_choose: Option<&Callback<EvidenceR
                         <b>{ isolated(&row.who) }</b>
                         { format!(" {} ", row.place()) }
                         <code translate="no">{ isolated(&row.code) }</code>
-                        { " " }
+                        { if row.what.is_empty() { "" } else { " → " } }
                     }
                     { isolated(&row.what) }
                 </span>

@@ -3,12 +3,12 @@
 use lockscope_core::judge::{Ask, EventMeaning, Testimony};
 use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{
-    EventId, MessageInfo, Outcome, ProcId, ProgramLine, Set, Turn, What, statements,
+    EventId, MessageInfo, Outcome, ProcId, ProgramLine, Turn, What, statements,
 };
 use lockscope_core::systems::Body;
 
+use super::loss::between;
 use crate::adversary::request_of;
-use crate::cause::between;
 use crate::narrator::Narrator;
 
 /// The names of the requests that carry a SQL statement. Each is also the kind of its usual result.
@@ -90,15 +90,13 @@ pub fn program_line(run: &Run, id: EventId) -> Option<ProgramLine> {
     Some(turn_behind(run, id)?.line)
 }
 
-pub(super) fn turn_behind(run: &Run, id: EventId) -> Option<&Turn> {
-    let narrator = Narrator::of(run);
+pub(crate) fn turn_behind(run: &Run, id: EventId) -> Option<&Turn> {
     let (id, client) = (first_attempt(run, id), run.record.event(id).node);
-    let earlier = narrator.turns_of(client, id);
-    if let Some(turn) = earlier.clone().next().filter(|turn| turn.events.contains(&id)) {
+    let turns = run.turns().under_way(client, id);
+    if let Some(turn) = turns.clone().find(|turn| turn.events.contains(&id)) {
         return Some(turn);
     }
     // Otherwise the client library may have caused it on behalf of a call that is still waiting.
-    let tasks = 0..run.names().tasks.get(usize::from(client.0))?.len();
     let event = run.record.event(id);
     let asks = match event.note() {
         Some(Testimony::Ask { ask, .. }) => Some(*ask),
@@ -107,62 +105,32 @@ pub(super) fn turn_behind(run: &Run, id: EventId) -> Option<&Turn> {
     let fits = |turn: &&Turn| {
         let Some(waiting) = turn.waiting else { return false };
         let is_for_storage = run.names().node(waiting.on).kind == NodeKind::Resource;
-        (asks.is_none() || !is_for_storage)
-            && (asks != Some(Ask::Renew) || waiting.verb == "renew")
-            && narrator.is_under_way(turn, id)
+        (asks.is_none() || !is_for_storage) && (asks != Some(Ask::Renew) || waiting.verb == "renew")
     };
-    let latest = tasks.filter_map(|task| earlier.clone().find(|turn| turn.line.task == task));
     // If several tasks are waiting, prefer the call whose verb matches the event.
     let has_other_verb =
         |turn: &&Turn| turn.waiting.map(|waiting| waiting.verb) != Some(event::kind(event));
-    latest.filter(fits).min_by_key(has_other_verb)
+    turns.filter(fits).min_by_key(has_other_verb)
 }
 
 /// If event `id` is a retry of a release, returns the first attempt, and otherwise `id`. A library
 /// may retry long after the program has left the line that asked for the release.
 fn first_attempt(run: &Run, id: EventId) -> EventId {
     let event = run.record.event(id);
-    let Some(&Testimony::Ask { lock, ask, first: false, .. }) = event.note() else { return id };
-    let is_first = |note: &Testimony| matches!(*note, Testimony::Ask { lock: of, ask: kind, first: true, .. } if (of, kind) == (lock, ask));
+    let release = |note: &Testimony| match *note {
+        Testimony::Ask { lock, ask: Ask::Release, first, .. } => Some((lock, first)),
+        _ => None,
+    };
+    let Some((lock, false)) = event.note().and_then(release) else { return id };
     let mut notes = Narrator::of(run).notes_of(event.node, id);
-    notes.find(|(_, note)| ask == Ask::Release && is_first(note)).map_or(id, |(first, _)| first)
+    notes.find(|(_, note)| release(note) == Some((lock, true))).map_or(id, |(first, _)| first)
 }
 
-impl<'r> Narrator<'r> {
-    /// A client's turns that began at or before the event `last`, the latest first.
-    pub(crate) fn turns_of(
-        &self,
-        client: ProcId,
-        last: EventId,
-    ) -> impl Iterator<Item = &'r Turn> + Clone + use<'r> {
-        let all = self.run.turns();
-        let begun = &all[..all.partition_point(|turn| turn.events.start <= last)];
-        begun.iter().rev().filter(move |turn| turn.line.client == client)
-    }
-
-    /// Whether the call of `turn` is still under way at event `id`. One that never returns ends with
-    /// its task, its program or a crash.
-    fn is_under_way(&self, turn: &Turn, id: EventId) -> bool {
-        if let Some(returned) = &turn.returned {
-            return id < returned.events.end;
-        }
-        let mut since = between(self.run, turn.events.start, id);
-        !since.any(|(_, event)| {
-            event.node == turn.line.client
-                && match event.what {
-                    What::End(task) => task == 0 || task == turn.line.task,
-                    _ => matches!(event.what, What::Crash(_)),
-                }
-        })
-    }
-
+impl Narrator<'_> {
     /// What the program saw, if event `id` is its library's report on the end of a call.
     pub(crate) fn outcome_seen(&self, id: EventId) -> Option<Outcome> {
-        let client = self.run.record.event(id).node;
-        // A task is in one call at a time, so only each task's latest turn can end here.
-        let (mut tasks, count) = (Set::new(), self.run.names().tasks[usize::from(client.0)].len());
-        let turns = self.turns_of(client, id).filter(|turn| tasks.insert(turn.line.task));
-        let mut returns = turns.take(count).filter_map(|turn| turn.returned.as_ref());
+        let turns = self.run.turns().under_way(self.run.record.event(id).node, id);
+        let mut returns = turns.filter_map(|turn| turn.returned.as_ref());
         Some(returns.find(|returned| returned.events.contains(&id))?.outcome)
     }
 
