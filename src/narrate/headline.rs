@@ -16,6 +16,9 @@ use super::narrator::Narrator;
 use super::result::{Ending, Headline, result, result_at};
 use super::values::named_rule;
 
+/// A verdict in words, and the lines that led to it.
+pub type Explained = (Headline, Evidence);
+
 /// The verdict in words. Harm takes priority, then near misses, then prevented harm.
 ///
 /// It simulates the run again without each fault, so a run with many faults takes longer.
@@ -25,7 +28,7 @@ pub fn headline(run: &Run) -> Headline {
 }
 
 /// The verdict on a whole run, with its evidence.
-pub fn explained(run: &Run) -> (Headline, Evidence) {
+pub fn explained(run: &Run) -> Explained {
     let narrator = Narrator::of(run);
     let cause = narrator.cause(narrator.ending());
     (headline_with(run, &cause), narrator.evidence(&cause))
@@ -51,12 +54,7 @@ fn headline_with(run: &Run, cause: &Cause) -> Headline {
 
 /// The interim verdict on the events up to `last`, judged at `now`, with its evidence. Both omit
 /// later events and the end of the run.
-pub fn explained_at(
-    run: &Run,
-    judged: &Judgement,
-    last: EventId,
-    now: Micros,
-) -> (Headline, Evidence) {
+pub fn explained_at(run: &Run, judged: &Judgement, last: EventId, now: Micros) -> Explained {
     let narrator = Narrator::at(run, judged, last, now);
     let cause = narrator.cause(narrator.ending());
     let rest = narrator.explanation(&cause);
@@ -372,7 +370,7 @@ impl Narrator<'_> {
         let reason = self.reason(op, *why);
         let rejected = format!("{resource} rejected {whose} stale write because {reason}.");
         let total = in_total(self.judged.verdict.stale_rejected, "stale writes were rejected");
-        Some(paragraph(&[Some(rejected), self.knew(event), total]))
+        Some(paragraph(&[Some(rejected), total]))
     }
 
     fn rejected_holder(&self) -> Option<String> {

@@ -1,8 +1,7 @@
 //! Sentences that the headline adds: counts, the client's knowledge, and orphaned locks.
 
 use lockscope_core::judge::{
-    BeliefEnd, Interval, IntervalKind, Mode, Orphaned, Rejection, SectionEnd, Testimony, TruthEnd,
-    Unmet,
+    BeliefEnd, Interval, IntervalKind, Mode, Orphaned, Rejection, Testimony, TruthEnd, Unmet,
 };
 use lockscope_core::run::Run;
 use lockscope_core::run::event::is_overwrite;
@@ -60,14 +59,11 @@ impl Narrator<'_> {
         })
     }
 
-    /// Sentences to append to an accepted write: what its client knew, and how many writes were
+    /// Sentences to append to an accepted write: who held the lock, and how many writes were
     /// stale.
     pub fn circumstances(&self, event: EventId) -> String {
         let total = in_total(self.judged.verdict.stale_accepted, "stale writes were accepted");
-        let said = [
-            self.knew(event).or_else(|| self.intruded(event)),
-            total.filter(|_| self.is_stale(event)),
-        ];
+        let said = [self.intruded(event), total.filter(|_| self.is_stale(event))];
         said.into_iter().flatten().map(|sentence| format!(" {sentence}")).collect()
     }
 
@@ -82,31 +78,6 @@ impl Narrator<'_> {
         let (who, lock) = (self.name(holder.client), self.lock(op.lock));
         (!held && !self.is_stale(event))
             .then(|| format!("{} wrote while {who} held {lock}.", self.name(op.section.client)))
-    }
-
-    /// Says what the client knew, if its belief ended before it sent the write.
-    pub fn knew(&self, event: EventId) -> Option<String> {
-        let (op, msg) = match self.run.record.event(event).note()? {
-            Testimony::Accept(op, _, _, msg) | Testimony::Reject(op, Some((_, msg)), _) => {
-                (op, *msg)
-            }
-            _ => return None,
-        };
-        let sent = self.run.record.sending(msg);
-        let (why, gone) = self.lost_before(op, sent)?;
-        let dropped = Testimony::Close(op.section, SectionEnd::Dropped);
-        let (who, lock) = (self.name(op.section.client), self.lock(op.lock));
-        Some(match why {
-            // Another task has released the lock, and this one knows nothing of that.
-            BeliefEnd::Released
-                if self.events_to(sent).any(|event| event.note() == Some(&dropped)) =>
-            {
-                return None;
-            }
-            BeliefEnd::Released => format!("{who} sent the write after releasing {lock}."),
-            _ if gone => format!("{who} sent the write although it knew that it had lost {lock}."),
-            _ => format!("{who} sent the write although it no longer thought it held {lock}."),
-        })
     }
 
     /// Describes orphaned locks, if any, and the waits that they caused.

@@ -67,7 +67,7 @@ pub use format::{
     amount, carried, change, figure, isolated, moment, named_token, ordinal, span, stopped, tally,
 };
 pub use harm::Harm;
-pub use headline::{explained, explained_at, explained_for_goal, headline};
+pub use headline::{Explained, explained, explained_at, explained_for_goal, headline};
 pub use headline_clauses::{VERSION_RULE, removed};
 pub use holders::{holders, only_holder};
 pub use inspector::{ClientGroup, NodeReport, PROGRAM, alike, line_of, node_report};

@@ -14,5 +14,6 @@ pub(crate) fn listed(names: &[String]) -> String {
 
 /// Words that begin a sentence. Only an article changes, because a name keeps its spelling.
 pub(crate) fn capital(words: &str) -> String {
-    words.strip_prefix("the ").map_or_else(|| words.into(), |rest| format!("The {rest}"))
+    let has_article = words.starts_with("the ") || words.starts_with("a message ");
+    if has_article { lockscope_narrate::adversary::capital(words) } else { words.into() }
 }

@@ -1,9 +1,10 @@
 //! A verdict's evidence: the lines that the clients executed, with the faults and the servers'
 //! events between them. Every row reports the record or the interpreter's log, and infers nothing.
 //!
-//! `steps.rs` collects what happened, `selection.rs` folds and shortens that, and `words.rs` turns
-//! each step that remains into a row.
+//! `steps.rs` collects what happened, `folding.rs` and `selection.rs` shorten that, and `words.rs`
+//! turns each step that remains into a row.
 
+mod folding;
 mod rows;
 mod selection;
 mod steps;

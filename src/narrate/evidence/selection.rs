@@ -1,39 +1,16 @@
-//! Folds the repeated rounds of the evidence, and leaves out the least telling steps of the rest.
+//! Leaves out the least telling steps of the evidence, if too many remain after folding.
 
 use std::cmp::Reverse;
 
-use lockscope_core::judge::{Ask, EventMeaning, Testimony};
-use lockscope_core::run::event;
-use lockscope_core::sim::{Instr, Line, Outcome, ProcId, ProgramLine, Table, Turn, sort_by_key};
+use lockscope_core::judge::{Ask, Testimony};
+use lockscope_core::sim::{Instr, Line, Outcome, Turn, sort_by_key};
 use lockscope_core::systems::Op;
 
-use super::steps::{Focus, PROMPT, Step};
+use super::folding::Entry;
+use super::steps::{Focus, Step};
 use crate::narrator::Narrator;
 
 const MOST_ROWS: usize = 16;
-
-/// The most steps in a round that is still recognised.
-const LONGEST_ROUND: usize = 40;
-
-/// Steps of equal shape differ only in their times and values.
-#[derive(Clone, PartialEq)]
-struct Shape {
-    line: Option<ProgramLine>,
-    outcome: Option<Outcome>,
-    branch: Option<bool>,
-    /// The kind of each event, and the client that it is about.
-    events: Vec<(&'static str, Option<ProcId>)>,
-    fault: Option<String>,
-    /// A step that the verdict speaks of has no equal.
-    key: Option<usize>,
-}
-
-/// A step with its index in the order of time.
-struct Entry<'r> {
-    index: usize,
-    shape: Shape,
-    step: Step<'r>,
-}
 
 /// How much a step tells, the most telling first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -56,17 +33,8 @@ enum Rank {
 impl<'r> Narrator<'r> {
     /// The steps to show, and how many more there are after folding.
     pub(super) fn select(&self, steps: Vec<Step<'r>>, focus: &Focus) -> (Vec<Step<'r>>, usize) {
-        let mut streams: Table<_, Vec<Entry>> = Table::new();
-        for (index, step) in steps.into_iter().enumerate() {
-            if !self.is_idle(&step) {
-                let shape = self.shape(&step, index, focus);
-                streams.entry(self.stream(&step)).or_default().push(Entry { index, shape, step });
-            }
-        }
         let mut all = Vec::new();
-        for (_, stream) in streams {
-            // The second pass folds a loop around a loop.
-            let stream = fold(fold(stream));
+        for stream in self.folded_streams(steps, focus) {
             let ranks = Vec::from_iter(
                 (0..stream.len()).map(|at| self.rank(&stream[..=at], &stream[at + 1..], focus)),
             );
@@ -77,37 +45,6 @@ impl<'r> Narrator<'r> {
         all.truncate(MOST_ROWS);
         sort_by_key(&mut all, |(_, entry)| entry.index);
         (all.into_iter().map(|(_, entry)| entry.step).collect(), left_out)
-    }
-
-    /// The sequence in which a step can repeat: a task's lines, the faults, or a node's other events.
-    fn stream(&self, step: &Step) -> Option<(ProcId, Option<usize>)> {
-        match (step.turns.first(), step.events.first()) {
-            _ if step.fault.is_some() => None,
-            (Some(turn), _) => Some((turn.line.client, Some(turn.line.task))),
-            (None, id) => Some((self.run.record.event(*id?).node, None)),
-        }
-    }
-
-    /// Whether a step says nothing: the jump of an `else` or an `end`, or a call that has only just
-    /// begun.
-    fn is_idle(&self, step: &Step) -> bool {
-        let Some(turn) = step.turns.last().filter(|_| step.fault.is_none()) else { return false };
-        let word = self.instruction(turn).text.split_whitespace().next();
-        let has_begun = turn.waiting.is_some() && self.now.since(turn.at) < PROMPT;
-        matches!(word, Some("else" | "end")) && step.branch().is_none()
-            || has_begun && step.returned.is_none() && step.events.is_empty()
-    }
-
-    fn shape(&self, step: &Step, index: usize, focus: &Focus) -> Shape {
-        let kind = |id| (event::kind(self.run.record.event(id)), self.client(id));
-        Shape {
-            line: step.turns.first().map(|turn| turn.line),
-            outcome: step.outcome(),
-            branch: step.branch(),
-            events: step.events.iter().copied().map(kind).collect(),
-            fault: step.fault.as_ref().map(|strike| self.fault_in_words(strike, false)),
-            key: step.events.iter().any(|id| focus.keys.contains(id)).then_some(index),
-        }
     }
 
     /// The rank of the last step of `so_far`, which the steps of `later` follow in its stream.
@@ -180,9 +117,6 @@ impl<'r> Narrator<'r> {
                 | Testimony::Job { .. },
             ) => Rank::Change,
             Some(Testimony::Own(own)) if own.writer().is_some() => Rank::Change,
-            Some(Testimony::Own(own)) if own.spec.meaning == EventMeaning::Disconnect => {
-                Rank::Routine
-            }
             Some(_) => Rank::Call,
             None => Rank::Work,
         });
@@ -197,39 +131,4 @@ impl<'r> Narrator<'r> {
         });
         of_events.chain(of_turns).min().unwrap_or(Rank::Routine)
     }
-}
-
-/// Folds each round that directly repeats the one before it into that one.
-fn fold(stream: Vec<Entry<'_>>) -> Vec<Entry<'_>> {
-    let (mut rest, mut folded) = (stream.into_iter(), Vec::new());
-    while !rest.as_slice().is_empty() {
-        let all = rest.as_slice();
-        let repeated = |length: usize| {
-            all[length..]
-                .iter()
-                .zip(all)
-                .take_while(|(later, own)| later.shape == own.shape)
-                .count()
-        };
-        let lengths = 1..=LONGEST_ROUND.min(all.len() / 2);
-        let found = lengths
-            .map(|length| (length, repeated(length)))
-            .find(|(length, count)| count >= length);
-        let (length, mut count) = found.unwrap_or((1, 0));
-        // An incomplete round is the way out of the loop, unless nothing follows it.
-        if length + count < all.len() {
-            count -= count % length;
-        }
-        let start = folded.len();
-        folded.extend(rest.by_ref().take(length));
-        for (place, Entry { mut step, .. }) in
-            (start..start + length).cycle().zip(rest.by_ref().take(count))
-        {
-            let repeats = &mut folded[place].step.repeats;
-            let so_far = repeats.as_ref().map_or(0, |(times, _)| *times);
-            let (more, last) = step.repeats.take().unwrap_or_else(|| (0, Box::new(step)));
-            *repeats = Some((so_far + 1 + more, last));
-        }
-    }
-    folded
 }

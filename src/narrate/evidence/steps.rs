@@ -246,13 +246,20 @@ impl<'r> Narrator<'r> {
                 outcome.unknown() || *outcome == Outcome::Rejected
             }
             Some(Testimony::Doubt(_, why)) => why.is_loss(),
-            // A line's row has its request and its reply already.
+            // A line's row has its request and its reply, and a closed connection's effects follow.
             Some(Testimony::Own(own)) => {
                 own.spec.weight > Weight::Detail
                     && event.message().is_none()
                     && !matches!(
                         own.spec.meaning,
-                        Select | ReadColumn | NoRow | NoAnswer | Votes | Consume | Proceed
+                        Select
+                            | ReadColumn
+                            | NoRow
+                            | NoAnswer
+                            | Votes
+                            | Consume
+                            | Proceed
+                            | Disconnect
                     )
             }
             // A holder's next event says the same about its lock.

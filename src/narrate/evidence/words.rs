@@ -45,6 +45,8 @@ impl Narrator<'_> {
         // A line that causes no event follows the one before it.
         let is_later = line.is_some() && self.run.record.event(event).at > step.at;
         let event = if is_later { EventId(event.0.saturating_sub(1)) } else { event };
+        let effects = step.events.iter().filter(|id| self.run.record.event(**id).at == step.at);
+        let event = effects.copied().fold(event, EventId::max);
         let what = what.join("; ");
         let what = if line.is_none() { sentence_case(self.run.names(), &what) } else { what };
         EvidenceRow { event, at: step.at, who, line, code, what, is_fault: step.fault.is_some() }
@@ -71,11 +73,9 @@ impl Narrator<'_> {
             {
                 let is_checked = op.fenced || self.run.check(request.sent).keeps_mark();
                 let token = if is_checked { self.carried(op) } else { String::new() };
-                return Some(format!(
-                    "write {} = {}{token}",
-                    self.run.names().cell(op.cell),
-                    write.value
-                ));
+                let condition = written.find(" where ").map_or("", |start| &written[start..]);
+                let cell = self.run.names().cell(op.cell);
+                return Some(format!("write {cell} = {}{condition}{token}", write.value));
             }
             let label = || self.run.label(id).map(|label| label.code);
             let full = request.body.in_full(&self.run.names().locks).or_else(label);
@@ -122,15 +122,7 @@ impl Narrator<'_> {
             }
             (None, _) => {}
         }
-        let is_known = |own: &&&Turn| own.waiting.is_none() || step.returned.is_some();
-        let turns = step.turns.iter().filter(is_known);
-        let values = Table::from_iter(turns.flat_map(|own| own.values.clone()));
-        let locals = &self.run.names().locals[usize::from(turn.line.client.0)];
-        let reads_clock = matches!(self.instruction(turn).instr, Instr::Let(_, Expr::WallClock));
-        let clock = turn.values.first().filter(|_| reads_clock && step.branch().is_some());
-        let named = values.iter().map(|(place, value)| (&*locals[*place], value));
-        let named = named.filter(|own| !own.0.is_empty()).chain(clock.map(|own| ("now()", &own.1)));
-        let named = Vec::from_iter(named.map(|(name, value)| format!("{name} = {value}")));
+        let named = self.named_values(step, turn);
         match (step.branch(), said.first_mut()) {
             (Some(_), Some(truth)) if !named.is_empty() => {
                 *truth += &format!(" ({})", named.join(", "))
@@ -140,6 +132,19 @@ impl Narrator<'_> {
         said.extend(step.events.iter().filter_map(|id| self.effect(*id)));
         said.dedup();
         said
+    }
+
+    /// `owner = 1` for each local that a line has set or tested. `first` is its first turn.
+    fn named_values(&self, step: &Step, first: &Turn) -> Vec<String> {
+        let turns =
+            step.turns.iter().filter(|own| own.waiting.is_none() || step.returned.is_some());
+        let values = Table::from_iter(turns.flat_map(|own| own.values.clone()));
+        let locals = &self.run.names().locals[usize::from(first.line.client.0)];
+        let reads_clock = matches!(self.instruction(first).instr, Instr::Let(_, Expr::WallClock));
+        let clock = first.values.first().filter(|_| reads_clock && step.branch().is_some());
+        let named = values.iter().map(|(place, value)| (&*locals[*place], value));
+        let named = named.filter(|own| !own.0.is_empty()).chain(clock.map(|own| ("now()", &own.1)));
+        named.map(|(name, value)| format!("{name} = {value}")).collect()
     }
 
     fn has_several_requests(&self, call: &Turn) -> bool {
@@ -173,7 +178,7 @@ impl Narrator<'_> {
     /// What a line has caused in this event, unless its outcome and its reply say it.
     fn effect(&self, id: EventId) -> Option<String> {
         let event = self.run.record.event(id);
-        let overwritten = self.found_at(id).into_iter().find_map(|finding| match finding {
+        let overwritten = self.found_at(id).iter().find_map(|finding| match finding {
             Finding::LostUpdate { lost, .. } => self.client(*lost),
             _ => None,
         });

@@ -102,7 +102,7 @@ impl Narrator<'_> {
         let lock = self.lock(op.lock);
         let but = match self.lost_before(op, id) {
             None => String::new(),
-            Some((BeliefEnd::Released, _)) => format!(", although it has released {lock}"),
+            Some(BeliefEnd::Released) => format!(", although it has released {lock}"),
             // The client's own sentence must not reveal whether the client is right.
             Some(_) => format!(", although it no longer thinks it holds {lock}"),
         };
@@ -253,9 +253,8 @@ impl Narrator<'_> {
         other.map_or_else(String::new, |lock| format!(" from {}", self.lock(lock)))
     }
 
-    /// Why the client's belief ended before it sent an operation, and whether its grant had ended
-    /// too.
-    pub fn lost_before(&self, op: &Operation, sent: EventId) -> Option<(BeliefEnd, bool)> {
+    /// Why the client's belief ended before it sent an operation.
+    fn lost_before(&self, op: &Operation, sent: EventId) -> Option<BeliefEnd> {
         let is_own = |i: &&Interval| {
             i.kind == IntervalKind::Belief
                 && (i.lock, i.client) == (op.lock, op.section.client)
@@ -269,8 +268,7 @@ impl Narrator<'_> {
             self.intervals_between(grant, sent).iter().rfind(|i| i.grant == grant && is_own(i));
         let note = self.run.record.event(last?.ended?).note();
         let Some(Testimony::Doubt(_, why)) = note else { return None };
-        let truth = self.interval(IntervalKind::Truth, grant)?;
-        Some((*why, truth.ended.is_some_and(|end| end < sent)))
+        Some(*why)
     }
 }
 

@@ -125,6 +125,9 @@ fn failure(
     let mut clues = Vec::from_iter(
         clues.iter().map(|clue| clue.replace("'s ", "’s ").replace(['“', '”'], "`")),
     );
+    if is_harm {
+        scene.mark_lost_update();
+    }
     if count_lines(programs) == 0 {
         clues = vec!["Your program is empty.".into()];
     }

@@ -1,11 +1,11 @@
 //! Finds the learner's line behind an event, and marks each line that a sentence names.
 
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{Finding, Testimony};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Event, EventId, ProcId, World};
 use lockscope_core::systems::Locks;
 use lockscope_editor::{LineMark, MarkKind};
-use lockscope_narrate::{program_line, with_article};
+use lockscope_narrate::{program_line, request_behind, with_article};
 
 use super::model::RoleMark;
 use crate::model::Problem;
@@ -42,6 +42,17 @@ impl<'a> Scene<'a> {
         let mark = LineMark { line, kind, label };
         self.marks.extend(self.role(client).map(|role| RoleMark { role, mark }));
         format!("line {}", line + 1)
+    }
+
+    /// Marks the line whose write first overwrites an update, if one does.
+    pub fn mark_lost_update(&mut self) -> Option<String> {
+        let write = self.run.judgement.findings.iter().find_map(|finding| match finding {
+            Finding::LostUpdate { event, .. } => Some(*event),
+            _ => None,
+        })?;
+        let client = self.run.record.event(write).note()?.client()?;
+        let line = self.line_of(request_behind(self.run, write, client)?.sent)?;
+        Some(self.mark(client, line, MarkKind::Client, " overwrites an update"))
     }
 
     /// The world before the step that has this event.

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use lockscope_core::judge::{Finding, Judge, Judgement, Testimony, TruthEnd};
 use lockscope_core::run::Run;
 use lockscope_core::sim::{EventId, Micros, sort};
-use lockscope_narrate::{self as narrate, Evidence, Headline};
+use lockscope_narrate::{self as narrate, Explained, Headline};
 
 /// The number of events between checkpoints.
 const APART: u32 = 4096;
@@ -26,7 +26,7 @@ pub struct LiveVerdict {
     /// The cached verdict, with its event and time.
     told: Option<(EventId, Micros, Rc<Headline>)>,
     /// The same for its explanation, which costs further runs.
-    explained: Option<(EventId, Micros, Rc<(Headline, Evidence)>)>,
+    explained: Option<(EventId, Micros, Rc<Explained>)>,
 }
 
 impl LiveVerdict {
@@ -42,7 +42,7 @@ impl LiveVerdict {
     }
 
     /// That verdict with its explanation and evidence.
-    pub fn explained(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<(Headline, Evidence)> {
+    pub fn explained(&mut self, run: &Run, last: EventId, now: Micros) -> Rc<Explained> {
         let (last, now) = self.last_change(run, last, now);
         let cached = self.explained.take().filter(|own| (own.0, own.1) == (last, now));
         let told = cached.unwrap_or_else(|| {

@@ -76,7 +76,7 @@ pub struct ShownRun {
     waits: OnceCell<Vec<(u32, Wait)>>,
     rows: OnceCell<Vec<(EventId, EventId)>>,
     moments: Moments,
-    explained: OnceCell<Rc<(narrate::Headline, narrate::Evidence)>>,
+    explained: OnceCell<Rc<narrate::Explained>>,
     live_verdict: RefCell<LiveVerdict>,
 }
 
@@ -231,7 +231,7 @@ impl ShownRun {
 
     /// [`Self::result`] with its explanation and evidence. That simulates the run again for each
     /// fault, so call it only to show them.
-    pub fn explained(&self, head: Playhead) -> Option<Rc<(narrate::Headline, narrate::Evidence)>> {
+    pub fn explained(&self, head: Playhead) -> Option<Rc<narrate::Explained>> {
         let event = head.event.filter(|e| *e >= self.decided)?;
         if event >= self.finished {
             return Some(

@@ -7,7 +7,7 @@ use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{Event, EventId};
 use lockscope_core::systems::Check;
 use lockscope_lesson::{Deed, anchor};
-use lockscope_narrate::{Evidence, Headline};
+use lockscope_narrate::{Explained, Headline};
 
 use super::script::{Content, Slide, variant_index};
 use super::{Fit, Pace, Stride};
@@ -59,7 +59,7 @@ impl State {
     }
 
     /// That verdict with its explanation and evidence, once the workbench's code has loaded.
-    pub fn explained_verdict(&self) -> Option<Rc<(Headline, Evidence)>> {
+    pub fn explained_verdict(&self) -> Option<Rc<Explained>> {
         (self.workbench.logic()?.explained)(self.show(), self.head())
     }
 

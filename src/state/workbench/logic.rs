@@ -9,7 +9,7 @@ use lockscope_core::run::Run;
 use lockscope_core::run::perspective::{Observation, Perspective};
 use lockscope_core::sim::{EventId, Local, ProcId};
 use lockscope_diagram::Picture;
-use lockscope_narrate::{self as narrate, Evidence, Headline, NodeReport};
+use lockscope_narrate::{self as narrate, Explained, NodeReport};
 
 use crate::current_run::shown_run::ShownRun;
 use crate::stage::Playhead;
@@ -20,7 +20,7 @@ pub struct WorkbenchLogic {
     pub(crate) picture: fn(&Run, i32) -> Picture,
     pub(crate) sentence: fn(&Run, EventId) -> String,
     pub(crate) summary: fn(&ShownRun, Playhead) -> Rc<str>,
-    pub(crate) explained: fn(&ShownRun, Playhead) -> Option<Rc<(Headline, Evidence)>>,
+    pub(crate) explained: fn(&ShownRun, Playhead) -> Option<Rc<Explained>>,
     pub(crate) perspective: fn(&Run, ProcId) -> Perspective,
     pub(crate) seen_sentence: fn(&Run, ProcId, &Observation) -> String,
     pub(crate) worth_telling: fn(&Run, &Observation) -> bool,

@@ -58,7 +58,7 @@ fn check_names_the_line_of_an_authors_error() {
         ("{balance}", "{balanc}", 2),
         ("[10, 20]", "[10]", 2),
         ("    renew\n", "    DEL lock\n", 2),
-        ("is fenced\"\nreport = \"sees", "is fenced\"\nreport = \"crashes", 1),
+        ("is fenced\"\nreport = \"(token", "is fenced\"\nreport = \"crashes", 1),
     ] {
         let path = file("problem-errors", "own.toml", &problem.replacen(old, new, 1));
         let said = lockscope(&["check", path.to_str().unwrap()], b"");

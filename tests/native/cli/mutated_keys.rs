@@ -168,6 +168,9 @@ fn in_interview_questions() {
 #[test]
 #[ignore = "long"]
 fn in_a_problem() {
-    let problem = format!("{RELEASED}/problems/08-last-seat.toml");
-    assert_reported("08-last-seat.toml", &problem, usual_or_full(5, 1));
+    let released = fs::read_to_string(format!("{RELEASED}/problems/08-last-seat.toml")).unwrap();
+    // Its wrong solution quotes a report, so it needs the step of docs/upgrading.md.
+    let sample = released.replace("\r\n", "\n").replace("\"rolled back\"", "\"rolls back\"");
+    let flaws = unreported("08-last-seat.toml", &sample, ["", ""], usual_or_full(5, 1));
+    assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }

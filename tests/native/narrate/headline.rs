@@ -88,10 +88,9 @@ fn the_headline_says_whose_fault_it_was_and_what_its_client_knew() {
              expired 26.05 s early. \
              The lock had two holders at once for 6.15 s. No stale write reached the data.",
         ),
-        (drains(), "Client A sent the write although it knew that it had lost the lock."),
         (
             drains().set("resource.check", "token").set("resource.reads", "token"),
-            "than token 42. Client A sent the write although it knew that it had lost the lock. \
+            "than token 42. \
              In total, ",
         ),
     ]);
