@@ -7,6 +7,7 @@ use yew::prelude::*;
 /// With `on_choose`, each row is a button.
 pub fn executed_lines(evidence: &Evidence, on_choose: Option<&Callback<EvidenceRow>>) -> Html {
     let item = |row: &EvidenceRow| {
+        let arrow = if row.code.is_empty() || row.what.is_empty() { "" } else { " → " };
         let cells = html! {
             <>
                 <span>{ evidence.time(row) }{ " " }</span>
@@ -15,9 +16,8 @@ pub fn executed_lines(evidence: &Evidence, on_choose: Option<&Callback<EvidenceR
                         <b>{ isolated(&row.who) }</b>
                         { format!(" {} ", row.place()) }
                         <code translate="no">{ isolated(&row.code) }</code>
-                        { if row.what.is_empty() { "" } else { " → " } }
                     }
-                    { isolated(&row.what) }
+                    { isolated(&format!("{arrow}{}", row.what)) }
                 </span>
             </>
         };
