@@ -62,6 +62,15 @@ test("a row of the executed lines leads to its line and to its moment", page(asy
     await tab.locator(`.editor-lines [data-line="${line}"] .step-badges`, { hasText: who }).waitFor();
     await eventually(async () => assert.ok(Math.abs(await tab.getByRole("slider").getAttribute("aria-valuenow") - at / 1e6) < 0.06));
   }
+  // A row belongs to the attack, so it brings that run back.
+  const attacked = await tab.locator(".stage").getAttribute("data-run-hash");
+  await rows.first().click();
+  await button(tab, "Cluster").click();
+  await tab.locator(".cluster").getByRole("button", { name: "Pause A" }).first().click();
+  await tab.locator(`.stage:not([data-run-hash="${attacked}"])`).waitFor();
+  await rows.last().click();
+  await tab.locator(`.stage[data-run-hash="${attacked}"]`).waitFor();
+  await eventually(async () => assert.ok(await tab.getByRole("slider").getAttribute("aria-valuenow") > failed.evidence.at(-1).at_us / 1e6 - 0.06));
   await field(tab).press("Enter");
   await rows.first().waitFor({ state: "detached" });
 }));

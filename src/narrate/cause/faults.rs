@@ -84,8 +84,10 @@ impl<'r> Narrator<'r> {
             .iter()
             .filter(|strike| stays_without(&Set::new(), &[strike]))
             .partition(|strike| losses.iter().any(|loss| loss.is_due_to(strike)));
+        // A fault that has not struck by then might strike once others are gone, and stand in for them.
         let edits = self.run.edit_events.iter().enumerate();
-        let mut removed = Set::from_iter(edits.filter(|own| *own.1 > Some(until)).map(|own| own.0));
+        let unused = edits.filter(|(_, event)| event.is_none_or(|event| event > until));
+        let mut removed = Set::from_iter(unused.map(|(edit, _)| edit));
         let needs_spare = !spare.is_empty() && !stays_without(&removed, &spare);
         for strike in spare.into_iter().rev() {
             if !needs_spare || stays_without(&removed, &[strike]) {

@@ -193,6 +193,8 @@ impl Narrator<'_> {
             Testimony::Reject(ref op, _, why) => self.reason(op, why),
             Testimony::Own(ref own) if own.spec.meaning == EventMeaning::Commit => return None,
             Testimony::Accept(..)
+            | Testimony::Read(_)
+            | Testimony::Write(..)
             | Testimony::Line(..)
             | Testimony::Doubt(_, BeliefEnd::Refused)
             | Testimony::Answer(..)

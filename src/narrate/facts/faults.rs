@@ -48,11 +48,6 @@ pub struct Strike<'r> {
 }
 
 impl Strike<'_> {
-    /// Whether it is in force at any time between these two.
-    pub fn meets(&self, from: Micros, until: Micros) -> bool {
-        self.from <= until && from <= self.until
-    }
-
     /// Whether it makes a clock gain time. `None` for a fault of anything but a clock.
     pub fn hurries(&self) -> Option<bool> {
         match self.kind {

@@ -225,7 +225,9 @@ fn a_verdict_names_the_faults_that_an_experiment_proves_to_matter() {
             let stays = |faults: &[&(String, Vec<String>)]| {
                 let is_stall = verdict.word == "No progress.";
                 let (other, own) = (run_with(faults).unwrap(), victims(&run, is_stall).remove(0));
-                let has_them = |set: &Set<ProcId>| own.iter().all(|one| set.contains(one));
+                let has_them = |set: &Set<ProcId>| {
+                    *set == own || is_stall && own.iter().all(|one| set.contains(one))
+                };
                 victims(&other, is_stall).iter().any(has_them)
                     && (!is_stall || result(&other).word.starts_with("No "))
             };

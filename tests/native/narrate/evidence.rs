@@ -129,7 +129,8 @@ impl Writer<'_> {
     }
 }
 
-fn random_run(seed: u64) -> Option<Run> {
+/// With `may_spawn`, a client may have a second task, whose calls store nothing.
+fn random_run(seed: u64, may_spawn: bool) -> Option<Run> {
     let mut draws = Draws::new(seed);
     let (system, own) = draws.pick(&SYSTEMS);
     let mut case = Case::new(&[("x", 0)]).system(system).seed(seed).until("25s");
@@ -144,6 +145,16 @@ fn random_run(seed: u64) -> Option<Run> {
         };
         let lines = Vec::from(["let v = 0", "let x = 0"].map(String::from));
         let mut writer = Writer { lines, calls, draws: &mut draws };
+        if may_spawn && writer.draws.up_to(2) == 0 {
+            let all = writer.calls.clone();
+            writer.calls.retain(|call| {
+                !call.contains(" as ") && !call.contains(" AS ") && *call != "read x"
+            });
+            writer.add("spawn");
+            (0..=writer.draws.up_to(2)).for_each(|_| writer.call());
+            writer.add("end");
+            writer.calls = all;
+        }
         (0..=writer.draws.up_to(5)).for_each(|_| writer.statement());
         case = case.client(client, start, "");
         case.scenario.clients.get_mut(client)?.program = writer.lines;
@@ -206,7 +217,7 @@ fn check_row(run: &Run, row: &EvidenceRow) -> Result<bool, String> {
 fn each_row_agrees_with_what_its_program_saw() {
     let mut compared = 0;
     for seed in seeds(usual_or_full(600, 20_000)) {
-        let Some(run) = random_run(seed) else { continue };
+        let Some(run) = random_run(seed, true) else { continue };
         for evidence in [explained(&run).1, explained_for_goal(&run, false).1] {
             assert!(
                 evidence.rows.len() <= 16 && evidence.rows.is_sorted_by_key(|row| row.at),
@@ -236,7 +247,7 @@ fn a_client_learns_only_what_its_program_saw() {
     const SUCCESSES: [&str; 3] = ["succeeded", "has got", "that it holds"];
     let mut compared = 0;
     for seed in seeds(usual_or_full(600, 20_000)) {
-        let Some(run) = random_run(seed) else { continue };
+        let Some(run) = random_run(seed, false) else { continue };
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let is_answer =
                 matches!(event.note(), Some(Testimony::Answer(..) | Testimony::Doubt(..)));

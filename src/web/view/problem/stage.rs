@@ -29,6 +29,8 @@ use crate::view::translation::translatable;
 pub struct Replay {
     pub marks: Vec<RoleMark>,
     pub clients: Vec<ClientVariables>,
+    /// The learner has changed the run on the stage, for example with a fault.
+    pub is_changed: bool,
 }
 
 #[derive(Properties, PartialEq)]
@@ -71,6 +73,7 @@ pub fn ProblemStage(
     let replay = Replay {
         marks: client_marks(&packed.problem, state, chosen.as_deref()),
         clients: client_variables(state),
+        is_changed: state.show().run.compiled.edits != opened.show().run.compiled.edits,
     };
     use_effect_with(replay, move |replay| on_move.emit(replay.clone()));
     let (is_old, to) = (on_renew.is_some(), props.to.clone());

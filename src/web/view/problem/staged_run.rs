@@ -70,11 +70,7 @@ pub fn use_stage(
     let faults =
         staged.run.iter().flat_map(|run| &run.marks).filter(|one| one.mark.kind == MarkKind::Fault);
     let marks = faults.chain(&playhead.marks).cloned().collect();
-    let replay = if is_old {
-        Replay::default()
-    } else {
-        Replay { marks, clients: playhead.clients.clone() }
-    };
+    let replay = if is_old { Replay::default() } else { Replay { marks, ..(*playhead).clone() } };
     let on_move = move |replay| playhead.set(replay);
     let route = ProblemLink::route(&problem.id, &staged.programs, staged.run.is_some());
     let on_renew = is_old.then(|| {
@@ -84,13 +80,17 @@ pub fn use_stage(
             browser::focus_soon("play");
         })
     });
-    // A row belongs to the stage with this key. Each press counts, also a second one on the same row.
-    let (choice, key) = (use_state(|| None), *stages.borrow());
-    let chosen = (*choice).clone().filter(|(own, _)| *own == key).map(|(_, row)| row);
-    let on_choose = Callback::from(move |row| choice.set(Some((key, Shared(Rc::new(row))))));
+    // A row belongs to one stage and its run. If the learner has changed that run, the stage begins again.
+    let (choice, restarts, stage) = (use_state(|| None), use_state(|| 0), *stages.borrow());
+    let chosen = (*choice).clone().filter(|(own, _)| *own == stage).map(|(_, row)| row);
+    let (count, is_changed) = (*restarts, replay.is_changed);
+    let on_choose = Callback::from(move |row| {
+        restarts.set(count + usize::from(is_changed));
+        choice.set(Some((stage, Shared(Rc::new(row)))));
+    });
     let stage = html! {
         if let Some((key, opened, plays_at_once)) = (*opened).clone() {
-            <ProblemStage {key} {packed} {opened} {plays_at_once} {chosen} {route} {on_move} {on_renew} />
+            <ProblemStage key={format!("{key}.{count}")} {packed} {opened} {plays_at_once} {chosen} {route} {on_move} {on_renew} />
         }
     };
     (stage, replay, on_choose)
