@@ -271,6 +271,8 @@ test("answers without a name do not become those of the next student who signs",
   await later.getByText("Are they yours?").waitFor();
   await shot(later, "kept-nameless");
   await button(later.locator("form"), "Start as another student").click();
+  // The first tab reloads for Ben. If it opened only after he had handed in, it would leave to ask who is there.
+  await tab.waitForFunction((text) => ![text, undefined].includes(document.getElementById("program-0")?.value), WRONG);
   const { name, answers } = await handIn(later);
   assert.deepEqual([name, answers], ["Ben", {}]);
   await button(later, "None of this is mine").click();
