@@ -51,7 +51,9 @@ fn press_a_button(learner: &mut Learner, draw: Draw) -> String {
         buttons.retain(|(_, act)| is_lively(*act));
     }
     let (name, act) = buttons.swap_remove(draw(buttons.len() as u64 - 1) as usize);
-    let (before, is_asked) = (learner.clone(), learner.play.asked_act().is_some());
+    // In a run's last seconds the caption asks for nothing, but the press that frees it still starts time.
+    let is_repair = learner.play.state.asked_act() == Some(act);
+    let (before, is_asked) = (learner.clone(), is_repair || learner.play.asked_act().is_some());
     learner.act(act);
     assert!(before.is_playing() || is_asked || !learner.is_playing(), "{name} starts time");
     if !matches!(act, Act::Hold(_) | Act::Lose(_)) {
