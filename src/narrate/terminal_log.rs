@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use lockscope_core::judge::{Interval, IntervalKind};
-use lockscope_core::run::Run;
+use lockscope_core::run::{Run, event};
 use lockscope_core::sim::{EventId, What, sort};
 
 use super::format::{fits_two_decimals, moment_with, one_line};
@@ -197,12 +197,19 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
             who = format!("{who}, {}", one_line(run.names().lock(truth.lock)));
         }
         let token = truth.token.map_or_else(|| "no token".into(), |t| narrator.token(t));
-        let mut row = vec![who, token];
-        for kind in [IntervalKind::Truth, IntervalKind::Promise, IntervalKind::Belief] {
+        let span = |kind| {
             let interval = own.clone().find(|i| i.kind == kind);
-            row.push(interval.map_or_else(|| "–".into(), |i| from_to(i, decimals)));
-        }
-        rows.push(row);
+            interval.map_or_else(|| "–".into(), |i| from_to(i, decimals))
+        };
+        // The judge's truth and promise only stand in for a grant that no server has made.
+        let [held, promised] = if narrator.is_only_assumed(truth.grant) {
+            ["–"; 2].map(String::from)
+        } else if event::is_declared(run.record.event(truth.grant.0)) {
+            ["unknown"; 2].map(String::from)
+        } else {
+            [IntervalKind::Truth, IntervalKind::Promise].map(span)
+        };
+        rows.push(vec![who, token, held, promised, span(IntervalKind::Belief)]);
         // A client can give up a lock and take it up again under the same grant.
         for belief in own.filter(|i| i.kind == IntervalKind::Belief).skip(1) {
             let mut row = vec![String::new(); 4];

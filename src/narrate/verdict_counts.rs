@@ -92,7 +92,7 @@ fn service(v: &Verdict) -> Vec<Row> {
         (
             "orphan_us",
             Some(v.orphan_us),
-            "time a lock stayed assigned to a client that was not using it",
+            "time a client had a lock that it was not using, requesting or releasing",
         ),
         ("stalled", Some(v.stalled), "clients that wait or keep failing while no work gets done"),
         ("undecided", Some(v.undecided), "open questions and arithmetic errors"),

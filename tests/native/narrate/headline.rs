@@ -151,7 +151,7 @@ fn the_log_says_where_a_program_stops_and_which_corruption_was_the_first() {
         "The data is now inconsistent.",
         "This operation adds another inconsistency.",
         "Client A finishes its program.",
-        "time a lock stayed assigned to a client that was not using it",
+        "time a client had a lock that it was not using, requesting or releasing",
     ];
     let mut rest = log.lines();
     for line in lines {

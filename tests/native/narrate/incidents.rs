@@ -265,3 +265,20 @@ fn the_rows_of_public_incidents_have_the_step_that_goes_wrong() {
         assert_verdict(name, &[], says, &["no work got done", "began with", "new version"]);
     }
 }
+
+/// A client's three spans in the table of holders: truth, promise and belief.
+fn spans(name: &str, client: &str) -> Vec<String> {
+    let log = output("run", name, &[]);
+    let (_, table) = log.split_once("\nHolders\n").expect("the log has the table");
+    let row = table.lines().find(|row| row.contains(client)).expect("the client has a row");
+    let cells = row.split("  ").map(str::trim).filter(|cell| !cell.is_empty());
+    cells.skip(2).map(String::from).collect()
+}
+
+#[test]
+fn the_table_of_holders_claims_no_hold_that_no_server_recorded() {
+    assert_eq!(spans("expired-key-is-not-claimed.md", "Client C"), ["–", "–", "10.10 to 12.30 s"]);
+    assert_eq!(spans("quorum-of-those-reached.md", "Client A")[..2], ["–", "–"]);
+    // Client B takes the row over at 4.45 s, but only the programs know what the row means.
+    assert_eq!(spans("timeouts-differ.md", "Client A"), ["unknown", "unknown", "0.20 to 14.30 s"]);
+}
