@@ -133,18 +133,45 @@ pub fn after_backspace(text: &str, caret: usize) -> Option<Change> {
     })
 }
 
+/// The verbs, in the order in which a program takes a lock, works, and lets go.
+const STAGES: [&str; 9] = [
+    "random",
+    "poll acquire SET SETNX GETSET enter create BEGIN",
+    "list watch await getChildren pick exists locked claim INCR EXPIRE PEXPIRE spawn",
+    "read SELECT",
+    "work let renew check",
+    "write job produce INSERT UPDATE DELETE",
+    "GET",
+    "COMMIT ROLLBACK",
+    "unlocked release DEL DELEX EVAL delete commit",
+];
+
+fn stage(line: &str) -> Option<usize> {
+    let verb = if line.contains("= random(") { "random" } else { split_first(line).0 };
+    STAGES.iter().position(|verbs| verbs.split(' ').any(|known| known == verb))
+}
+
+/// The caret above the stages that follow the word's own. Any other verb counts as work.
+fn usual_place(text: &str, word: &Word) -> Option<usize> {
+    let (own, stages) = (stage(&word.lines).or(stage("work")), text.lines().map(stage));
+    let known = Vec::from_iter(stages.enumerate().filter(|(_, stage)| stage.is_some()));
+    let (later, _) = known.iter().rev().take_while(|(_, stage)| *stage > own).last()?;
+    Some(later.checked_sub(1).map_or(0, |above| Change::to_line(text, above).caret))
+}
+
 /// Inserts a word below the caret's line, or in that line if it is blank. With the caret at the
 /// very start, the word becomes the first line.
 ///
-/// Without a caret, the word goes to the end. A task would do nothing there, so it follows `acquire`.
+/// Without a caret, the word goes to its usual place. So does a `release` at an `acquire`, where
+/// the previous press has left the caret: the pair would protect nothing.
 pub fn insertion(text: &str, caret: Option<usize>, word: &Word) -> Change {
+    let takes = |at| stage(split_last_line(text.get(..at).unwrap_or("")).1) == stage("acquire");
+    let lets_go = stage(&word.lines) >= stage("COMMIT");
+    let caret = caret.filter(|at| !(lets_go && takes(*at))).or_else(|| usual_place(text, word));
     if caret == Some(0) && text.lines().next().is_some_and(|line| !line.trim().is_empty()) {
         let alone = insertion("", caret, word);
         return Change { text: alone.text + "\n", ..alone };
     }
-    let acquire = text.lines().position(|line| split_first(line).0 == "acquire");
-    let acquire = acquire.filter(|_| word.lines.starts_with("spawn"));
-    let caret = caret.or(acquire.map(|line| Change::to_line(text, line).caret));
     let end = caret.and_then(|at| Some(at + text.get(at..)?.find('\n')?)).unwrap_or(text.len());
     let (above, line) = split_last_line(&text[..end]);
     let (start, mut new) =

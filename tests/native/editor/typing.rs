@@ -46,7 +46,7 @@ fn a_backspace_leaves_a_block_and_the_line_stays_there() {
 }
 
 #[test]
-fn a_word_gets_a_line_of_its_own_at_the_caret() {
+fn a_word_gets_a_line_of_its_own_at_the_caret_or_in_its_usual_place() {
     for (before, key, after) in [
         ("", "acquire", "acquire|"),
         ("acq|uire\nrelease", "renew", "acquire\nrenew|\nrelease"),
@@ -54,6 +54,25 @@ fn a_word_gets_a_line_of_its_own_at_the_caret() {
         ("if ok\n    renew|\nend", "else", "if ok\n    renew\nelse|\nend"),
         ("|release", "acquire", "acquire|\nrelease"),
         ("acquire\nrelease", "spawn", "acquire\nspawn heartbeat\n    |\nend\nrelease"),
+        ("acquire\nrelease|", "sleep", "acquire\nrelease\nsleep 1s|"),
+        // Without a caret, each word goes where a program usually has it.
+        ("acquire\nrelease\n", "work", "acquire\nwork 1s|\nrelease\n"),
+        ("acquire\nrelease", "if", "acquire\nif ok\n    |\nend\nrelease"),
+        ("read x\nwrite x = 1\nrelease", "check", "read x\ncheck|\nwrite x = 1\nrelease"),
+        ("acquire\nlet y = x\nrelease", "read", "acquire\nread balance|\nlet y = x\nrelease"),
+        ("read x\n", "set-nx", "SET lock me NX|\nread x\n"),
+        ("SET lock me NX\nread x", "random", "let mine = random()|\nSET lock me NX\nread x"),
+        ("read x\n", "del", "read x\nDEL lock|"),
+        ("enter\nread x\nrelease", "list", "enter\nlist|\nread x\nrelease"),
+        ("loop\n    DELETE FROM t\nend", "begin", "loop\n    BEGIN|\n    DELETE FROM t\nend"),
+        (
+            "loop\n    SET lock me NX\nuntil ok\nwork 25s\nDEL lock",
+            "spawn",
+            "loop\n    SET lock me NX\nuntil ok\nspawn heartbeat\n    |\nend\nwork 25s\nDEL lock",
+        ),
+        // Two presses put a lock around the work.
+        ("acquire|\nread x", "release", "acquire\nread x\nrelease|"),
+        ("BEGIN|\nDELETE FROM t", "commit", "BEGIN\nDELETE FROM t\nCOMMIT|"),
     ] {
         let text = before.replace('|', "");
         let change = insertion(&text, before.find('|'), &Word::of(key).unwrap());
