@@ -73,6 +73,50 @@ function ways(address) {
   return question ? question.answers.flatMap(({ id }) => ways(`${address}&${path.open}=${id}`)) : [{ address, ...path }];
 }
 
+const JOB_IDS = [...rules.jobs.map(({ id }) => id), "own"];
+
+/** Each design's part of advisor.toml, without comments. The page's markup may change, but this format is released. */
+const DESIGNS = new Map(
+  read(ROOT, "lessons/advisor.toml").replace(/^# .*/gm, "").split("\n[[limits]]")[0].split("\n[[designs]]\n").slice(1)
+    .map((design) => [/^id = "(.*)"/.exec(design)[1], design.split("[[designs.code]]")]),
+);
+
+/** The design's texts and code blocks that a path shows, with its words filled in. */
+function shownBy({ design, words }) {
+  const [texts, ...blocks] = DESIGNS.get(design).map((part) => part.replace(/\{(\w+)\}/g, (whole, name) => words[name] ?? whole));
+  const conditions = (block) => [...(/^when = .*/m.exec(block)?.[0] ?? "").matchAll(/(\w+) = "([^"]*)"/g)];
+  return {
+    // The sources and the two runs are the same for all jobs. The runs say what stands for the job.
+    texts: texts.replace(/^(sources|shown|cheaper) = .*/gm, ""),
+    blocks: blocks.filter((block) => conditions(block).every(([, name, text]) => words[name] === text)),
+  };
+}
+
+/** By job: each way to a design. Many of them differ only in their to-dos, so each result is rendered once. */
+const RESULTS = new Map(JOB_IDS.map((job) => {
+  const paths = ways(`job=${job}`).filter(({ design }) => design);
+  const distinct = new Map(paths.map((path) => [[path.design, ...Object.values(path.words)].join(), path]));
+  const results = [...distinct.values()].map((path) => ({ address: path.address, ...shownBy(path) }));
+  return [job, { results, todos: new Set(paths.flatMap(({ todos }) => todos)) }];
+}));
+
+test("every way to a design ends on code, or says why there is none", () => {
+  for (const { address, blocks } of RESULTS.values().flatMap(({ results }) => results)) {
+    const unfolded = blocks.filter((block) => !/^folded = true/m.test(block));
+    assert.ok(unfolded.some((block) => /^text = |^says = "There is no code here, because /m.test(block)), address);
+  }
+});
+
+test("only its own job reads about a vendor or a case", () => {
+  const owners = [[/Stripe|\bcards?\b/, ["card"]], [/digest/, ["digest"]], [/Amazon S3|Terraform/, ["file", "own"]]];
+  for (const [job, { results, todos }] of RESULTS) {
+    const all = [...new Set(results.flatMap(({ texts, blocks }) => [texts, ...blocks])), ...todos].join("\n");
+    for (const [words, jobs] of owners) assert.equal(words.test(all), jobs.includes(job), `${job}: ${words}`);
+  }
+  const lookUp = shownBy(pressed("card twice no lookup no no"));
+  assert.doesNotMatch(Object.values(lookUp).join(), /sign-in|tokens/);
+});
+
 test("real jobs end in their designs", () => {
   for (const [job, presses, design, advice] of JOBS) {
     const path = pressed(`${presses} no`);

@@ -1,6 +1,7 @@
 """The fixtures. A server starts when the first test needs it."""
 
 import itertools
+from contextlib import ExitStack
 
 import pytest
 from redis import Redis
@@ -8,6 +9,7 @@ from redis import Redis
 import servers
 from databases import Mysql, Postgres
 from script import Run
+from snippets import SHOWN
 
 numbers = itertools.count()
 
@@ -48,6 +50,24 @@ def db(request, snippet):
         Run(snippet, database, "CREATE").finish()
     yield database
     database.close()
+
+
+@pytest.fixture
+def tables(postgres_port, snippet):
+    """For Python code: a PostgreSQL with the tables that the snippet's design creates."""
+    database = Postgres(postgres_port, f"test_{next(numbers)}")
+    for one in SHOWN:
+        if one.design == snippet.design and one.database == "PostgreSQL":
+            Run(one, database, "CREATE").finish()
+    yield database
+    database.close()
+
+
+@pytest.fixture
+def stack():
+    """Ends what a test has started."""
+    with ExitStack() as started:
+        yield started
 
 
 @pytest.fixture

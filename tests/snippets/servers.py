@@ -109,6 +109,8 @@ def zookeeper():
     with place() as here:
         config = Path(here.folder, "zoo.cfg")
         lines = [f"dataDir={here.folder}", f"clientPortAddress={HOST}", f"clientPort={here.port}"]
+        # Short ticks allow short sessions, and end them on time.
+        lines += ["tickTime=200", "maxSessionTimeout=60000"]
         config.write_text("\n".join([*lines, "admin.enableServer=false", "forceSync=no", ""]))
         here.options["env"] = os.environ | {"JMXDISABLE": "true", "ZOO_LOG_DIR": here.folder}
         command = [os.environ["ZOOKEEPER_SERVER"], "start-foreground", config]

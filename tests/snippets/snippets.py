@@ -41,12 +41,33 @@ SHOWN = [
     for snippet in on_each_database(design["id"], code["title"], code["text"])
 ]
 
+
+def shown(design, title):
+    (snippet,) = (one for one in SHOWN if one.design == design and title in one.title)
+    return snippet
+
+
+def replaced(text, changes):
+    for old, new in changes.items():
+        if old not in text:
+            raise LookupError(f"expected `{old}` in:\n{text}")
+        text = text.replace(old, new)
+    return text
+
+
+def flawed(unsafe):
+    """The text of an unsafe snippet: its own, or a shown one with a change."""
+    if "text" in unsafe:
+        return unsafe["text"]
+    return replaced(shown(unsafe["design"], unsafe["of"]).text, {unsafe["old"]: unsafe["new"]})
+
+
 UNSAFE = [
     snippet
     for unsafe in read(HERE / "unsafe.toml")["snippets"]
     for fails, because in unsafe["fails"].items()
     for snippet in on_each_database(
-        unsafe["design"], unsafe["title"], unsafe["text"], fails=fails, because=because
+        unsafe["design"], unsafe["title"], flawed(unsafe), fails=fails, because=because
     )
 ]
 

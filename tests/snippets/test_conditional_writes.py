@@ -38,7 +38,7 @@ def test_a_late_write_is_rejected_and_its_retry_succeeds(snippet, db):
     assert db.column(BODY) == ["ba"]
 
 
-@runs("fenced")
+@runs("fenced", "The storage’s check")
 @pytest.mark.usefixtures("document")
 def test_an_old_token_is_rejected_once_a_newer_one_has_read(snippet, db):
     connections = {1: db.connect(), 2: db.connect()}

@@ -86,7 +86,7 @@ def test_a_retry_tells_the_winner_from_the_loser(snippet, db):
         one_unit(db)
 
 
-@runs("refresh")
+@runs("refresh", "In ")
 def test_one_worker_asks_the_provider_and_both_get_its_token(snippet, db):
     asked = []
 
