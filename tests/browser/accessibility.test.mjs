@@ -9,12 +9,12 @@ import { drawn } from "./rest.mjs";
 import { CASE_IDS, LESSON_IDS, SIZES, main, nextSlide, openToday, reaches, slide, storyAddress, words } from "./story.mjs";
 import { addEdits, explore, openHelp, showEveryMessage, showTools, tool, workbench } from "./workbench.mjs";
 
-/** These lessons and this case have the kinds of markup that the others repeat. The race and the debate have tests of their own. */
+/** These lessons and cases have most kinds of markup that the others repeat. The race and the debate have tests of their own. */
 const OTHERS = ALL_CASES
   ? [...LESSON_IDS.filter((id) => id !== "break-it"), "evicted", "lock-left-in-the-pool"]
-  : ["efficiency-or-correctness", "lease-expiration", "fencing-tokens", "herd", "evicted"];
+  : ["lease-expiration", "evicted"];
 /** A phone has the same markup in another layout, so it repeats only the checks of each region. */
-const ON_A_PHONE = ALL_CASES ? /./ : /kind of slide|workbench/;
+const ON_A_PHONE = ALL_CASES ? /./ : /kind of slide|tab of the workbench/;
 const REGIONS = [".top", ".side-panel", ".stage", ".caption", ".transport", ".workbench"];
 const TABS = ["Change", "Inspect"];
 
@@ -184,7 +184,7 @@ test("the lessons can be read without the program, and axe-core passes each kind
   hrefs.push(new URL("lessons/break-it.html#read", shell.url()).href);
   assert.equal(hrefs.length, LESSON_IDS.length + CASE_IDS.length);
   const [scripted, seen] = [await openToday(open, ""), new Set()];
-  for (const href of sample(hrefs, 4, 0)) {
+  for (const href of sample(hrefs, 12, 0)) {
     await shell.goto(href);
     assert.equal(await shell.locator("h1:visible").count(), 1, href);
     assert.ok((await shell.locator("svg").count()) > 2, `${href} has its pictures`);

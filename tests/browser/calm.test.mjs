@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { hiddenTexts } from "./frame_flaws.mjs";
 import { CORE, PHONE, button, hash } from "./lesson_page.mjs";
-import { ALL_CASES, hurried, page, running, shot } from "./lib.mjs";
+import { ALL_CASES, hurried, page, running, sample, shot } from "./lib.mjs";
 import { atRest } from "./rest.mjs";
 import { flaws, overlappingLabels, smallLabels } from "./stage_flaws.mjs";
 import { CASE_IDS, LESSON_IDS, eachSlide, openToday, reaches, storyAddress, words } from "./story.mjs";
@@ -62,7 +62,7 @@ async function eachStop(tab, visit) {
   return storageTops;
 }
 
-for (const id of CORE) {
+for (const id of sample(CORE, 2, 0)) {
   test(`${id}: every stop is calm`, page(async ({ open }) => {
     const tab = await openToday(open, storyAddress(id), SMALL_PHONE);
     const storageTops = await eachStop(tab, async (slide, measures) => {
@@ -77,7 +77,7 @@ for (const id of CORE) {
 /** These have several values, several storages, or a harm with a long name. */
 const FULL_STORAGES = ["what-a-fence-does-not-do", "seat-hold", "fail-over-forgets", "compensation-added-too-late", "slow-message-comes-back"];
 
-for (const id of ALL_CASES ? [...LESSON_IDS, ...CASE_IDS].filter((other) => !CORE.includes(other)) : FULL_STORAGES) {
+for (const id of ALL_CASES ? [...LESSON_IDS, ...CASE_IDS].filter((other) => !CORE.includes(other)) : sample(FULL_STORAGES, 2, 1)) {
   test(`${id}: every stop has few controls, and the storage holds still`, page(async ({ open }) => {
     await eachStop(await openToday(open, storyAddress(id), SMALL_PHONE));
   }));

@@ -15,7 +15,7 @@ import { address } from "./rest.mjs";
 import { TODAY, openToday } from "./story.mjs";
 
 const SEEDS = seeds(1, 20, { first: 1 });
-const STEPS = ALL_CASES ? 40 : 20;
+const STEPS = ALL_CASES ? 40 : 10;
 const MOST_TABS = 3;
 const [PROBLEM, EXERCISE] = ["take-turns", "break-it.2.help"];
 const [RIGHT, WRONG] = ["right", "wrong"].map((wanted) => problemFiles()[0].examples.find(({ kind }) => kind === wanted).programs[0]);

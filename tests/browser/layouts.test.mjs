@@ -1,6 +1,6 @@
 // Each kind of page at each size of the four layouts: what the layout promises is there, and no text is cut off or covered.
 //
-// A laptop and a phone see every kind, and take turns with the core and the scenarios. The other sizes take turns with the tabs and the lessons.
+// A laptop and a phone see every kind, and a sample of the core and the scenarios. Four other sizes take turns with the tabs and the lessons.
 // ALL_CASES=1 takes every kind at every size, and every part of every lesson and case on laptop and phone.
 
 import assert from "node:assert/strict";
@@ -20,14 +20,16 @@ const LAPTOP = { layout: "wide", width: 1366, height: 650 };
 const PHONE = { layout: "phone", width: 390, height: 664 };
 const SIZES = [
   LAPTOP,
-  { layout: "wide", width: 1280, height: 600 },
-  { layout: "wide", width: 1920, height: 950 },
   { layout: "medium", width: 1024, height: 700 },
-  { layout: "medium", width: 820, height: 1100 },
   { layout: "medium", width: 800, height: 600, isFramed: true },
   PHONE,
   { layout: "phone", width: 360, height: 560 },
   { layout: "low", width: 750, height: 340 },
+];
+const MORE_SIZES = [
+  { layout: "wide", width: 1280, height: 600 },
+  { layout: "wide", width: 1920, height: 950 },
+  { layout: "medium", width: 820, height: 1100 },
   { layout: "low", width: 320, height: 256 },
 ];
 const PROJECTORS = [{ layout: "wide", width: 1920, height: 1080, least: 21 }, { layout: "medium", width: 1024, height: 768, least: 15 }];
@@ -97,7 +99,7 @@ async function guidedRounds(view, look, tabs, prepare = () => {}) {
   }
 }
 
-for (const [index, size] of SIZES.entries()) {
+for (const [index, size] of [...SIZES, ...ALL_CASES ? MORE_SIZES : []].entries()) {
   const shareOf = (cases) => ([LAPTOP, PHONE].includes(size) ? cases : sample(cases, 3, index % 3));
   at(size, "each kind of page", async ({ view, look }) => {
     await guidedRounds(view, look, shareOf(TABS));
@@ -122,14 +124,14 @@ for (const [index, size] of SIZES.entries()) {
   });
 }
 
-for (const size of PROJECTORS) {
+for (const [turn, size] of PROJECTORS.entries()) {
   at(size, "presenting shows all steps", async ({ tab, look }) => {
     const withSteps = async (place) => {
       await look(place);
       assert.equal(await tab.locator(".panel-steps").evaluate((steps) => steps.scrollHeight - steps.clientHeight), 0, place);
       assert.ok(await tab.locator(".algorithm li:visible").count() >= 5, place);
     };
-    await guidedRounds(tab, withSteps, TABS, () => button(tab, "Present").click());
+    await guidedRounds(tab, withSteps, sample(TABS, 3, turn + 1), () => button(tab, "Present").click());
     await go(tab, "#/lesson/redlock?part=split&present=1");
     await withSteps("a split vote");
   });
@@ -153,8 +155,8 @@ function otherParts(id, passed) {
 
 for (const [turn, size] of [LAPTOP, PHONE].entries()) {
   at(size, "each part", async ({ tab, look }) => {
-    const parts = sample(PARTS, 2, turn);
-    for (const id of ALL_CASES ? [...LESSON_IDS, ...CASE_IDS] : sample(CORE, 2, turn)) {
+    const parts = sample(PARTS, 4, turn);
+    for (const id of ALL_CASES ? [...LESSON_IDS, ...CASE_IDS] : sample(CORE, 6, 3 * turn)) {
       const passed = [];
       await go(tab, storyAddress(id));
       await eachSlide(tab, async (slide) => {
@@ -174,7 +176,7 @@ for (const [turn, size] of [LAPTOP, PHONE].entries()) {
     await live(tab);
     await button(tab, "Play freely").click();
     const list = tab.getByRole("combobox", { name: "Scenario" });
-    for (const name of sample(TABS, 2, turn)) {
+    for (const name of sample(TABS, 3, turn + 1)) {
       await toNextStop(tab, button(tab, name));
       // The first stories are checked above, without the controls of free play.
       for (const title of (await list.locator("option").allInnerTexts()).slice(1)) {

@@ -33,7 +33,7 @@ async function check(tab, place) {
   assert.deepEqual(await tab.evaluate(flaws), [], place);
 }
 
-for (const name of sample(["Lease", "ZooKeeper", "Redlock"], 2, 0)) {
+for (const name of sample(["Lease", "ZooKeeper", "Redlock"], 3, 2)) {
   test(`${name}: the guided round is translated`, page(async ({ open }) => {
     const tab = await openLive(open);
     await tab.evaluate(translatePage);

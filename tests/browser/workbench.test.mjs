@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE, button, dialog, hash, openLesson, pressKeys, stage, step, verdict } from "./lesson_page.mjs";
-import { focusIs, page } from "./lib.mjs";
+import { ALL_CASES, focusIs, page } from "./lib.mjs";
 import { atRest } from "./rest.mjs";
 import { TODAY } from "./story.mjs";
 import { addEdits, editsOf, inSight, openHelp, openTools, playButton, showTools, tool, workbench } from "./workbench.mjs";
@@ -20,7 +20,7 @@ const focused = (tab) => tab.locator(":focus").innerText();
 /** Opens the current edition of the first lesson. */
 const openBreakIt = (open, options) => openTools(open, "#/lesson/break-it", "Change", { url: TODAY.url, ...options });
 
-for (const [size, options] of Object.entries(SIZES)) {
+for (const [size, options] of Object.entries(SIZES).slice(0, ALL_CASES ? 3 : 2)) {
   test(`${size}: two presses show the shortest harmful pause, also from a healthy run`, page(async ({ open }) => {
     const tab = await openBreakIt(open, options);
     assert.ok(size === "zoomed" || await inSight(tool(tab, SHORTEST)));

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 use crate::files::about;
 use crate::workspace::{ask, npm, program, root, run};
-use crate::{programs, python, servers};
+use crate::{browsers, programs, python, servers};
 
 /// The page's compilation target.
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
@@ -68,7 +68,10 @@ pub fn test_packages() -> Result<(), String> {
 
 /// Provides Node.js packages and the browsers. An error lists every missing tool.
 pub fn browser_tests(tools: &[programs::Tool]) -> Result<(), String> {
-    all_provided("browser", [test_packages(), programs::provide(tools)])
+    let packages = test_packages();
+    // A full Chromium takes twice as long to open a page, which can make CI run out of time.
+    browsers::CHROMIUM.iter().for_each(programs::prefer_package);
+    all_provided("browser", [packages, programs::provide(tools)])
 }
 
 /// Provides Python's packages and the servers. An error lists every missing tool.

@@ -56,6 +56,18 @@ pub fn provide(tools: &[Tool]) -> Result<(), String> {
     if problems.is_empty() { Ok(()) } else { Err(problems.join("\n  - ")) }
 }
 
+/// Installs a tool's package where that is possible, also if a lesser program of its names is there.
+pub fn prefer_package(tool: &Tool) {
+    let has_lesser = tool.chosen().is_none()
+        && tool.search().is_some_and(|found| !found.ends_with(tool.names[0]));
+    if has_lesser
+        && can_install()
+        && let Err(problem) = install(&[tool.debian_package])
+    {
+        println!("{problem}");
+    }
+}
+
 /// The variables that tell the tests where the programs are.
 pub fn variables(tools: &[Tool]) -> Vec<(&'static str, PathBuf)> {
     needed(tools).filter_map(|tool| Some((tool.variable, tool.find().ok()?))).collect()
