@@ -1,6 +1,7 @@
 // @ts-nocheck
 // The advisor's script. The address holds the answers, so Back, a reload and a copied link all work.
 
+import { JOB, OWN_JOB, follow, mostLeft } from "./advisor-rules.js";
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { counted } from "./pending.js";
@@ -12,14 +13,14 @@ const WORDS = {
   assumed: "(assumed)",
   change: "Change",
   copied: "Copied as Markdown.",
-  notCopied: "The browser refused to copy. The statement is selected, so press Ctrl+C or ⌘C.",
+  copyCode: "Copy the code",
+  copiedCode: "Copied.",
+  notCopied: "The browser refused to copy. The text is selected, so you can copy it yourself.",
+  fitIt: "Answer a few questions to fit this design to your job",
   todo: "To do",
   run: "run",
   source: "Answers and runs",
 };
-
-// The page names the module with its version.
-const { JOB, OWN_JOB, follow, mostLeft } = await counted("rules", import(document.getElementById("rules").href));
 
 const advisor = document.querySelector(".advisor");
 const all = (selector, within = advisor) => [...within.querySelectorAll(selector)];
@@ -27,6 +28,7 @@ const questions = all("section[data-question]");
 const sectionOf = (id) => questions.find(({ dataset }) => dataset.question === id);
 const rules = JSON.parse(advisor.dataset.rules);
 const ownJob = advisor.querySelector(".own-job form");
+const fitIt = element("p", {}, element("a", { href: "#" }, WORDS.fitIt));
 
 /** The typed words of the user's own job. An empty field keeps the usual word. */
 function ownWords(answers) {
@@ -35,7 +37,13 @@ function ownWords(answers) {
 }
 
 const answersInAddress = () => new URLSearchParams(location.hash.slice(1));
-const pathInAddress = () => follow(rules, answersInAddress(), ownWords(answersInAddress()));
+
+/** `#design=ID` shows a design in its usual words, without any answers. */
+function pathInAddress() {
+  const answers = answersInAddress();
+  const design = all(".design").find(({ dataset }) => dataset.design === answers.get("design"))?.dataset.design;
+  return design && !answers.has(JOB) ? { steps: [], words: rules.words, todos: [], design } : follow(rules, answers, ownWords(answers));
+}
 
 /** The address with these steps, and with the user's own words if they belong to them. */
 function addressOf(steps, words) {
@@ -73,6 +81,9 @@ function show() {
     list.replaceChildren(...path.todos.map((todo) => element("li", { textContent: `${WORDS.todo}: ${todo}` })));
     list.hidden = path.todos.length === 0;
   }
+  for (const status of all("[role=status]")) status.textContent = "";
+  if (path.design && number === 0) shown.querySelector(".lead").after(fitIt);
+  else fitIt.remove();
   listAnswers(path);
   advisor.querySelector(".comparison").hidden = Boolean(path.open) && path.steps.length > 0;
   for (const row of all("tr[data-row]")) row.classList.toggle("chosen-row", row.dataset.row === shown.dataset.row);
@@ -91,15 +102,25 @@ function markdownOf(design) {
   return `${parts.filter(Boolean).join("\n\n")}\n`;
 }
 
-async function copyStatement(design) {
-  const status = design.querySelector("[role=status]");
+/** Copies a text, or else selects the element that shows it. */
+async function copy(text, source, status, done) {
+  for (const other of all("[role=status]")) other.textContent = "";
   try {
-    await counted("copy", navigator.clipboard.writeText(markdownOf(design)));
-    status.textContent = WORDS.copied;
+    await counted("copy", navigator.clipboard.writeText(text));
+    status.textContent = done;
   } catch {
-    getSelection().selectAllChildren(design.querySelector(".statement"));
+    getSelection().selectAllChildren(source);
     status.textContent = WORDS.notCopied;
   }
+}
+
+const copyStatement = (design) => copy(markdownOf(design), design.querySelector(".statement"), design.querySelector("[role=status]"), WORDS.copied);
+
+for (const code of all(".design-code pre")) {
+  const status = element("span", { className: "quiet", role: "status" });
+  const ariaLabel = `${WORDS.copyCode}: ${code.parentElement.firstElementChild.textContent}`;
+  const onclick = () => copy(`${code.textContent}\n`, code, status, WORDS.copiedCode);
+  code.after(element("p", { className: "copy-code screen" }, element("button", { type: "button", className: "plain", ariaLabel, onclick }, WORDS.copyCode), status));
 }
 
 advisor.addEventListener("click", ({ target, detail }) => {

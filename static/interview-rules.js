@@ -62,3 +62,25 @@ export function nextQuestion(progress, last, isRepeating) {
   const nextFresh = fresh.find((id) => tonight.includes(id) === tonight.includes(last));
   return (isRepeating ? nextWeak : undefined) ?? due[0] ?? nextFresh ?? nextWeak;
 }
+
+/**
+ * The progress of the short round that has this question. The questions form rounds of `size`, in their order.
+ * @param {Progress} progress
+ * @param {string} id
+ * @param {number} size
+ * @returns {Progress}
+ */
+export function roundOf(progress, id, size) {
+  const start = Math.floor(progress.ids.indexOf(id) / size) * size;
+  const ids = progress.ids.slice(start, start + size);
+  return { ...progress, ids, tonight: ids };
+}
+
+/**
+ * The questions that need no further answer today.
+ * @param {Progress} progress
+ */
+export function known(progress) {
+  const open = Object.values(waiting(progress)).flat();
+  return progress.ids.filter((id) => !open.includes(id));
+}

@@ -1,6 +1,10 @@
 // @ts-nocheck
 // The interview room's script. The address names the question and its step: `#ID`, `#ID/run` or `#ID/answer`.
+// `interview-round.js` has the steps of the short round.
 
+import { KEY, record, reviews } from "./interview-reviews.js";
+import { ROUND_STEPS, showRoundStart, showRoundStep, takeRoundResult } from "./interview-round.js";
+import { daysUntil, firstQuestion, nextQuestion, waiting } from "./interview-rules.js";
 import { loadAhead } from "./loader.js";
 import { saveAfterFirstUse } from "./offline.js";
 import { counted } from "./pending.js";
@@ -35,9 +39,6 @@ const WORDS = {
   frame: "The run",
 };
 
-// The page names the module with its version.
-const { daysUntil, firstQuestion, nextQuestion, reviewed, waiting } = await counted("rules", import(document.getElementById("rules").href));
-
 const byId = (id) => document.getElementById(id);
 const room = document.querySelector(".interview");
 const questions = [...room.querySelectorAll(".model-answer")];
@@ -57,38 +58,6 @@ function runClock(on) {
   // eslint-disable-next-line no-restricted-globals -- a running clock is not pending work
   ticking = on ? setInterval(() => { seconds += 1; showSeconds(); }, 1000) : undefined;
   byId("stop-clock").textContent = on ? WORDS.stopClock : WORDS.startClock;
-}
-
-// ---- The days on which questions come again -------------------------------------------------------------------------
-
-const KEY = "lockscope.interview";
-
-/** The reviews of this visit. They stand in while storage is blocked or full. */
-const unsaved = new Map();
-
-function saved() {
-  try {
-    const reviews = Object.entries(JSON.parse(siteStorage().getItem(KEY)));
-    return reviews.filter(([, review]) => Number.isInteger(review?.streak) && /^\d{4}-\d\d-\d\d$/.test(review.due));
-  } catch {
-    return [];
-  }
-}
-
-const reviews = () => new Map([...saved(), ...unsaved]);
-
-/** Records an answer. Returns the days until the question comes again, and whether the browser has kept that. */
-function record(id, before, said, isComplete) {
-  const all = reviews();
-  // When two browsers' work is merged, the later answer counts.
-  const review = { ...reviewed(before, said, isComplete, new Date()), answered: new Date().toISOString() };
-  try {
-    siteStorage().setItem(KEY, JSON.stringify(Object.fromEntries(all.set(id, review))));
-    unsaved.clear();
-  } catch {
-    unsaved.set(id, review);
-  }
-  return { days: daysUntil(review, new Date()), isKept: unsaved.size === 0 };
 }
 
 // ---- The order of the questions ------------------------------------------------------------------------------------
@@ -223,6 +192,7 @@ function statusOf(review, question) {
 
 function overview() {
   showRevision(byId("revision"));
+  showRoundStart(progress());
   const known = reviews();
   const planned = tonight.length > 0 ? tonight : ids;
   showPlan(room, { done: planned.filter((id) => known.get(id)?.streak > 0).length, all: planned.length });
@@ -284,13 +254,18 @@ function comparing(question) {
 function show() {
   const [id, step] = location.hash.slice(1).split("/");
   const question = questions.find((one) => one.id === id);
-  begin(question);
+  const isRound = Boolean(question) && ROUND_STEPS.includes(step);
+  // The round has no ticks and no typed answer to keep.
+  begin(isRound ? undefined : question);
   returnToPage();
   runClock(false);
-  const showStep = new Map([["run", showing], ["answer", comparing]]).get(step) ?? answering;
+  const inRound = () => showRoundStep(question, step, progress);
+  const showStep = isRound ? inRound : new Map([["run", showing], ["answer", comparing]]).get(step) ?? answering;
   seen.add(showStep);
   const screen = question ? showStep(question) : overview();
-  for (const section of room.children) section.hidden = section !== screen;
+  room.dataset.step = isRound ? step : "";
+  for (const section of room.querySelectorAll(":scope > section")) section.hidden = section !== screen;
+  result ||= takeRoundResult();
   for (const note of screen.querySelectorAll("[role=status]")) Object.assign(note, { textContent: result, hidden: !result });
   result = "";
   // The plan links to the heading above the questions.

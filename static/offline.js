@@ -37,11 +37,12 @@ export function saveAfterFirstUse(save = saveSilently) {
   if (!savesData()) used.then(() => after("offline", HEAD_START_MS, save));
 }
 
-/** Tells the worker about this page, and about each file that the page has loaded or loads later. */
+/** Tells the worker about this page, the pages that belong with it, and each file that the page has loaded or loads later. */
 async function keepThisPage() {
   const registration = await startWorker();
   const keep = (/** @type {string[]} */ read) => newestWorker(registration)?.postMessage({ read });
-  keep([location.href]);
+  const linked = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("a[data-keep]"));
+  keep([location.href, ...Array.from(linked, ({ href }) => href)]);
   new PerformanceObserver((loaded) => keep(loaded.getEntries().map(({ name }) => name))).observe({ type: "resource", buffered: true });
 }
 

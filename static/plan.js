@@ -66,8 +66,8 @@ export async function showPlan(room, questions) {
     // The cheat sheet has no script to mark itself as read, so do that when its link is clicked.
     if (kind === "sheet") link.onclick = () => markAsRead(page);
   }
-  // A candidate who has skipped a step goes on after the last finished one.
-  const steps = [...plan.querySelectorAll("li")];
+  // A candidate who has skipped a step goes on after the last finished one. The problem is optional.
+  const steps = [...plan.querySelectorAll("li:not([data-step=problem])")];
   const later = steps.slice(steps.findLastIndex((step) => step.matches(".is-done")) + 1);
   const next = [...later, ...steps].find((step) => !step.matches(".is-done"))?.querySelector("a");
   const button = /** @type {HTMLAnchorElement} */ (room.querySelector("#next-step"));

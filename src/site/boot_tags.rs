@@ -204,12 +204,14 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
         let link = Element::new("link").with("rel", "stylesheet");
         Ok::<_, String>(html(&link.with("href", format!("{up}{address}"))))
     };
+    let module = |name| {
+        let script = Element::new("script").with("type", "module");
+        Ok::<_, String>(html(&script.with("src", versioned(name, files)?)))
+    };
     // The advisor and the interview room have scripts of their own in place of the boot script.
-    let own_script = |name, rules| {
-        let link = Element::new("link").with("rel", "modulepreload").with("id", "rules");
-        let rules = html(&link.with("href", versioned(rules, files)?));
+    let own_script = |name| {
         let script = boot_script(release, None, files)?.with("src", versioned(name, files)?);
-        Ok(rules + &tool_style("")? + &html(&script) + &html(&from_file("", files)?))
+        Ok(tool_style("")? + &html(&script) + &html(&from_file("", files)?))
     };
     let id = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
     let page = id.and_then(|id| release.page(id));
@@ -218,13 +220,10 @@ fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, S
         ARTICLE | WALK_THROUGH => article_tags(path, "", release, files),
         _ if path.starts_with(FIGURE_PAGES) => article_tags(ARTICLE, "../", release, files),
         _ if path.starts_with(HAND_OUTS) => worksheet_tags(files),
-        report::ABOUT => {
-            let script = Element::new("script").with("type", "module");
-            Ok(html(&script.with("src", versioned("report.js", files)?)))
-        }
-        CHEAT_SHEET | MODEL_ANSWERS => tool_style(""),
-        _ if path == Tool::Advisor.page() => own_script("advisor.js", "advisor-rules.js"),
-        _ if path == Tool::Interview.page() => own_script("interview.js", "interview-rules.js"),
+        report::ABOUT => module("report.js"),
+        CHEAT_SHEET | MODEL_ANSWERS => Ok(tool_style("")? + &module("print-folds.js")?),
+        _ if path == Tool::Advisor.page() => own_script("advisor.js"),
+        _ if path == Tool::Interview.page() => own_script("interview.js"),
         _ if page.is_none() => Ok(String::new()),
         _ if path == Tool::Sandbox.page() => {
             Ok(tool_style("../")? + &tags(release, page.as_ref(), files)?)

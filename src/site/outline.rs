@@ -91,7 +91,7 @@ impl Outline {
 
         let of_articles = articles.iter().flat_map(|articles| &articles.scenarios);
         let earlier = editions.iter().filter(|lesson| lesson.newest_edition.is_some());
-        let tool_pages = tools.all.iter().map(|tool| tool.page().into());
+        let tool_pages = tools.pages().map(String::from);
         let contents = Arc::new(Contents {
             lessons: lessons.to_vec(),
             others: earlier.chain(&tools.designs).chain(of_articles).cloned().collect(),
@@ -107,7 +107,7 @@ impl Outline {
         }
         course.keep_links(|address| contents.has_page(address));
         let plan = Plan::of(&course, &contents);
-        tools.add_interview_page(plan, &mut unwritten);
+        tools.add_interview_pages(plan, &mut unwritten);
 
         scripts::list_lessons(&lessons::stems(&files), &mut files);
         let imports = scripts::version_imports(&mut files);

@@ -17,7 +17,9 @@ pub fn check(folder: &Folder, site: &Contents, found: &mut Findings) {
     found.note(course.and_then(|text| folder.blame_all(COURSE, Course::resolve(&text, site))));
     found.note(folder.check_names(INTERVIEW, |top, names| {
         top.all("questions.problem").into_iter().for_each(|id| site.problem(names, id));
-        top.all("questions.see.page").into_iter().for_each(|page| site.address(names, page));
+        for page in top.all("questions.see.page questions.code") {
+            site.address(names, page);
+        }
     }));
     found.note(folder.check_names(PLAYGROUND, |top, names| {
         top.all("scenarios.then").into_iter().for_each(|id| _ = site.lesson(names, id));

@@ -19,7 +19,11 @@ pub const MODULES: [&str; 12] = [
 ];
 
 /// The modules that a script imports only when it needs them.
-pub const ON_DEMAND: [&str; 8] = [
+pub const ON_DEMAND: [&str; 12] = [
+    "advisor-rules.js",
+    "interview-reviews.js",
+    "interview-round.js",
+    "interview-rules.js",
     "lecture.js",
     "offline-status.js",
     "picture.js",

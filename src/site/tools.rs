@@ -10,7 +10,7 @@ use super::files::Files;
 use super::findings::{Findings, complaint};
 use super::folder::Folder;
 use crate::pages::Tool;
-use crate::pages::tools::{self, Advisor, CHEAT_SHEET, Interview, MODEL_ANSWERS, Plan};
+use crate::pages::tools::{self, Advisor, Answers, CHEAT_SHEET, Interview, MODEL_ANSWERS, Plan};
 use crate::unwritten::Unwritten;
 
 const ADVISOR: &str = "advisor.toml";
@@ -23,6 +23,7 @@ pub struct Tools {
     /// Each tool, for the start page.
     pub all: Vec<Tool>,
     room: Option<Arc<ToolFile<Interview>>>,
+    advisor: Option<Arc<ToolFile<Advisor>>>,
     /// The sandbox's lesson.
     pub sandbox: Option<Lesson>,
     /// The scenarios of the advisor's designs.
@@ -35,13 +36,30 @@ impl Tools {
         self.room.as_ref().map(|file| &file.content)
     }
 
-    /// Adds the interview room's page. This is separate from [`add`], because the study plan
-    /// depends on which other pages the site has.
-    pub fn add_interview_page(&self, plan: Plan, unwritten: &mut Unwritten) {
-        let Some(room) = self.room.clone() else { return };
-        unwritten.add(Tool::Interview.page(), move |shell| {
-            room.blamed(tools::interview_page(&room.content, &plan, &room.lessons, shell))
-        });
+    /// The paths of the tools' pages.
+    pub fn pages(&self) -> impl Iterator<Item = &str> {
+        let answers = self.room.iter().flat_map(|_| [MODEL_ANSWERS, CHEAT_SHEET]);
+        self.all.iter().map(|tool| tool.page()).chain(answers)
+    }
+
+    /// Adds the interview room's pages. This is separate from [`add`], because their links depend
+    /// on which other pages the site has.
+    pub fn add_interview_pages(&self, plan: Plan, unwritten: &mut Unwritten) {
+        let Some(room) = &self.room else { return };
+        let plan = Arc::new(plan);
+        for path in [Tool::Interview.page(), MODEL_ANSWERS, CHEAT_SHEET] {
+            let (room, plan, advisor) = (room.clone(), plan.clone(), self.advisor.clone());
+            unwritten.add(path, move |shell| {
+                let answers =
+                    Answers { interview: &room.content, plan: &plan, lessons: &room.lessons };
+                let advisor = advisor.as_ref().map(|file| &file.content);
+                room.blamed(match path {
+                    MODEL_ANSWERS => answers.page(None, shell),
+                    CHEAT_SHEET => tools::cheat_sheet(&answers, advisor, shell),
+                    _ => tools::interview_page(&answers, shell),
+                })
+            });
+        }
     }
 }
 
@@ -71,24 +89,14 @@ pub fn add(
         });
     }
     let room = ToolFile::read(folders, INTERVIEW, lessons, found, Interview::parse);
-    if let Some(file) = room.clone() {
-        all.push(Tool::Interview);
-        let answers = file.clone();
-        unwritten.add(MODEL_ANSWERS, move |shell| {
-            Ok(tools::model_answers(&answers.content, None, shell))
-        });
-        unwritten.add(CHEAT_SHEET, move |shell| {
-            let advisor = advisor.as_ref().map(|advisor| &advisor.content);
-            file.blamed(tools::cheat_sheet(&file.content, advisor, &file.lessons, shell))
-        });
-    }
+    all.extend(room.is_some().then_some(Tool::Interview));
     let sandbox = sandbox(folders)?;
     if let Some(sandbox) = sandbox.clone() {
         all.push(Tool::Sandbox);
         files.insert(format!("lessons/{SANDBOX}.json"), lesson::pack(&sandbox).into());
         unwritten.add(Tool::Sandbox.page(), move |shell| Ok(tools::sandbox_page(&sandbox, shell)));
     }
-    Ok(Tools { all, room, sandbox, designs })
+    Ok(Tools { all, room, advisor, sandbox, designs })
 }
 
 /// Adds the page that opens a scenario without a story.

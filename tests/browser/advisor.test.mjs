@@ -55,6 +55,10 @@ test("own words stay text, Back and Change return to a question, and the stateme
   assert.match(copied, /^## A lock in etcd.*\\<b\\>ship\\<\/b\\> \\& bill.*Data can be lost.*- \[ \] To do: Make the release/s);
   await tab.goBack();
   await heading(tab).getByText(/^Would you notice/).waitFor();
+  await tab.goForward();
+  assert.equal(await design(tab).getByText("Copied as Markdown.").count(), 0);
+  await design(tab).getByRole("button", { name: /^Copy the code/ }).first().click();
+  assert.equal(await tab.evaluate(() => navigator.clipboard.readText()), `${await design(tab).locator("pre:visible").first().textContent()}\n`);
   await tab.getByRole("link", { name: /^Change: One worker overwrites/ }).click();
   await heading(tab).getByText(/What is the damage/).waitFor();
 }));

@@ -8,6 +8,8 @@ import { page } from "./lib.mjs";
 import { atRest, drawn } from "./rest.mjs";
 import { openToday } from "./story.mjs";
 
+const NARROW = { ...PHONE, viewport: { width: 360, height: 640 } };
+
 const link = (tab, name) => tab.getByRole("link", { name });
 const openRoom = (open, hash, options) => openToday(open, `interview.html${hash}`, { started: false, ...options });
 
@@ -65,8 +67,63 @@ test("the plan is on the first screen, follows the candidate's progress, and lea
   await link(tab, "All questions").click();
   await tab.locator(".plan").getByText("1 of 12").waitFor();
   assert.deepEqual(await statuses(), ["Read", "1 of 6", "", "1 of 12", "", "", ""]);
+  const minutes = (await tab.locator(".plan li:not([data-step=problem]) span").allInnerTexts()).map((about) => Number(/(\d+) min$/.exec(about)[1]));
+  await tab.getByText(`About ${minutes.reduce((sum, one) => sum + one)} minutes`).waitFor();
   await link(tab, "Answer questions aloud").click();
   await tab.locator("h2:focus", { hasText: "Answer aloud" }).waitFor();
+}));
+
+test("one thumb finishes the short round without WebAssembly, and missed questions come back", page(async ({ open }) => {
+  const tab = await openRoom(open, "", NARROW);
+  await tab.addInitScript(() => { delete globalThis.WebAssembly; });
+  await atRest(tab);
+  await tab.reload();
+  const press = async (name) => {
+    const control = tab.getByRole("button", { name });
+    const { y, height } = await control.boundingBox();
+    assert.ok(height >= 44 && y + height <= NARROW.viewport.height, `“${name}” needs no scrolling`);
+    // The second half of a double press lands on the next screen's button, and must do nothing.
+    await control.dblclick();
+  };
+  await link(tab, "Start the short round").tap();
+  const asked = [];
+  while (await tab.getByText(/^Short round: /).isVisible()) {
+    const id = /#(.+)\/round$/.exec(tab.url())[1];
+    if (asked.length === 3) await tab.reload().then(() => tab.getByText("Short round: 2 of 12 known").waitFor());
+    assert.equal(await tab.locator(".model:visible").count(), 0);
+    await press("Show the answer");
+    await tab.locator(`#${id} figure svg`).waitFor();
+    assert.equal(await tab.locator("main :is(input, textarea):visible").count(), 0);
+    await press(["redis", "charge"].includes(id) && !asked.includes(id) ? "I missed it" : "I knew it");
+    asked.push(id);
+  }
+  assert.deepEqual([new Set(asked).size, asked.slice(12)], [12, ["redis", "charge"]]);
+  await tab.getByText("Round finished: you know all 12 answers.").waitFor();
+  await tab.locator(".plan").getByText("12 of 12").waitFor();
+  assert.equal(await tab.getByText("Complete, again tomorrow").count(), 12);
+  await link(tab, "Another round of 12").waitFor();
+}));
+
+test("each model answer is two presses away, and its links lead to code", page(async ({ open }) => {
+  const tab = await openRoom(open, "", NARROW);
+  const questions = await tab.locator(".question-list a").evaluateAll((all) => all.map(({ hash }) => hash));
+  await atRest(tab);
+  await link(tab, "Model answers").click();
+  const index = tab.getByRole("navigation", { name: "Index" });
+  assert.deepEqual((await index.getByRole("link").evaluateAll((all) => all.map(({ hash }) => hash))).sort(), questions.sort());
+  await link(index, "Design ticket booking").click();
+  const answer = tab.locator("article:target");
+  await answer.getByRole("heading", { name: /after the hold has expired/ }).waitFor();
+  const wraps = await answer.locator("pre").evaluateAll((all) => all.filter((code) => {
+    code.style.whiteSpace = "pre";
+    code.style.overflow = "auto";
+    return code.scrollWidth > code.clientWidth;
+  }).length);
+  assert.equal(wraps, 0);
+  for (const address of new Set(await link(tab, /^The code$/).evaluateAll((all) => all.map(({ href }) => href)))) {
+    await tab.goto(address);
+    await tab.locator(".design:visible pre:visible").first().waitFor();
+  }
 }));
 
 test("a senior round's answer says what is simulated, and leads to the walk-through", page(async ({ open }) => {
@@ -99,7 +156,7 @@ test("the ticks wait while the candidate reads the lesson, and the answer counts
   const points = tab.getByRole("checkbox");
   for (const index of [0, 2]) await points.nth(index).check();
   await atRest(tab);
-  await link(tab, /^Lesson: /).click();
+  await link(tab, /^The run: /).click();
   await tab.locator("#main").waitFor();
   await tab.goBack();
   await tab.locator(".interview.running").waitFor();
@@ -176,9 +233,10 @@ test("an answer without a tick is marked, and weak answers take turns on the sam
 }));
 
 test("each screen is accessible, the cheat sheet fits one page at 9 pt, and the answers print with their follow-ups", page(async ({ open }) => {
-  for (const options of [{ colorScheme: "dark" }, PHONE]) {
+  const screens = ["", "redis", "seat-hold/answer", "redis/round", "redis/round-answer"].map((hash) => `interview.html#${hash}`);
+  for (const options of [{ colorScheme: "dark" }, NARROW]) {
     const tab = await openRoom(open, "", options);
-    for (const address of ["interview.html#", "interview.html#redis", "interview.html#redis/answer", "cheat-sheet.html"]) {
+    for (const address of [...screens, "model-answers.html", "cheat-sheet.html"]) {
       await tab.goto(new URL(address, tab.url()).href);
       await accessible(tab);
       assert.ok((await sideways(tab)) <= 0, address);
@@ -189,7 +247,8 @@ test("each screen is accessible, the cheat sheet fits one page at 9 pt, and the 
     const pages = async (format) => (await tab.pdf({ format })).toString("latin1").match(/\/Type\s*\/Page\b/g).length;
     for (const format of ["A4", "Letter"]) assert.equal(await pages(format), 1, format);
     await tab.goto(new URL("model-answers.html", tab.url()).href);
-    await tab.getByText("Why not leave out the timeout?").waitFor();
+    await tab.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await tab.getByText(/blocks all other clients/).waitFor();
     for (const format of ["A4", "Letter"]) assert.ok(await pages(format) <= 6, format);
   }
 }));

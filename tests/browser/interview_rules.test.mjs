@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 // Node takes a `.js` file outside a package for CommonJS.
 const source = readFileSync(new URL("../../static/interview-rules.js", import.meta.url), "utf8");
-const { daysUntil, firstQuestion, nextQuestion, reviewed } = await import(`data:text/javascript,${encodeURIComponent(source)}`);
+const { daysUntil, firstQuestion, known, nextQuestion, reviewed, roundOf } = await import(`data:text/javascript,${encodeURIComponent(source)}`);
 
 const evening = (day) => new Date(`${day}T23:30`);
 const now = evening("2030-01-31");
@@ -56,4 +56,12 @@ test("a due question comes first, unless the reader is repeating weak answers", 
   const due = { streak: 2, due: "2030-01-31" };
   const state = progress({ removed: due, a: WEAK, d: WEAK, e: due });
   assert.deepEqual([firstQuestion(state), nextQuestion(state, "a", false), nextQuestion(state, "a", true)], ["e", "e", "d"]);
+});
+
+test("a short round keeps to its own questions, and ends once each is known", () => {
+  const state = progress({ d: { streak: 2, due: "2030-01-31" } });
+  const round = roundOf(state, "b", 3);
+  assert.equal(asked(round, "a"), "abca");
+  assert.deepEqual([known(round), known(roundOf(state, "e", 3))], [[..."abc"], []]);
+  assert.equal(asked(roundOf(state, "e", 3), ""), "de");
 });

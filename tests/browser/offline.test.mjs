@@ -90,7 +90,7 @@ describe("a phone that has saved the site", () => {
   test("opens lessons without a network, after a restart of the browser", async () => {
     await restart();
     // The last test looks for the pages of all lessons and cases.
-    await opensEvery(sample([...LESSON_IDS, ...CASE_IDS], 6, 1), FIRST_ID);
+    await opensEvery(sample([...LESSON_IDS, ...CASE_IDS], 18, 1), FIRST_ID);
   });
 
   test("also has old links, the workbench, the teacher's sheets, and the word on the start page", async () => {
@@ -119,8 +119,8 @@ describe("a phone that has saved the site", () => {
     await tab.getByRole("link", { name: "Design a lock service", exact: true }).click();
     await tab.locator("#replica [aria-valuetext]").waitFor({ state: "attached" });
     await tab.goBack();
-    await tab.getByRole("link", { name: "Print the cheat sheet", exact: true }).click();
-    await tab.getByRole("rowheader", { name: "Redlock" }).waitFor();
+    await tab.getByRole("link", { name: "Read the cheat sheet", exact: true }).click();
+    await tab.getByRole("heading", { name: "How it fails" }).waitFor();
     await tab.goBack();
     await tab.getByRole("link", { name: "Take the quiz", exact: true }).click();
     await tab.locator("#main").click();
@@ -173,7 +173,8 @@ describe("a phone that has saved the site", () => {
 });
 
 describe("a phone that has only read some pages", () => {
-  const PAGES = ["", "article.html", "lessons/herd.html", "cheat-sheet.html"];
+  const PAGES = ["", "article.html", "lessons/herd.html", "interview.html"];
+  const KEPT_WITH_INTERVIEW = ["cheat-sheet.html", "model-answers.html"];
   let server, profile, browser;
   const requested = new Set();
 
@@ -199,7 +200,7 @@ describe("a phone that has only read some pages", () => {
   });
 
   test("opens them again without a network, and has downloaded no other page", async () => {
-    assert.deepEqual([...requested].filter((url) => url.endsWith(".html") && !["index.html", ...PAGES].includes(url.slice(SUB_PATH.length))), []);
+    assert.deepEqual([...requested].filter((url) => url.endsWith(".html") && !["index.html", ...PAGES, ...KEPT_WITH_INTERVIEW].includes(url.slice(SUB_PATH.length))), []);
     host.isDown = true;
     const tab = await browser.newPage();
     await tab.goto(server.url);
@@ -209,8 +210,14 @@ describe("a phone that has only read some pages", () => {
     await tab.getByText("paused for 14.25 s").first().waitFor({ state: "attached" });
     await tab.goto(`${server.url}lessons/herd.html`);
     await tab.locator(".stage[data-run-hash], #race").waitFor();
+    await tab.goto(`${server.url}interview.html`);
+    await tab.getByRole("link", { name: "Start the short round" }).click();
+    await button(tab, "Show the answer").click();
+    await tab.locator("figure svg:visible").waitFor();
+    await tab.goto(`${server.url}model-answers.html#seat-hold`);
+    await tab.getByText("CREATE TABLE seats").waitFor();
     await tab.goto(`${server.url}cheat-sheet.html`);
-    await tab.getByRole("rowheader", { name: "Redlock" }).waitFor();
+    await tab.getByRole("heading", { name: "How it fails" }).waitFor();
     await tab.goto(`${server.url}lessons/redlock.html`);
     await tab.getByRole("heading", { name: "This page needs a network" }).waitFor();
   });

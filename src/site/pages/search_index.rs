@@ -192,6 +192,8 @@ fn questions(interview: &Interview) -> impl Iterator<Item = Page> {
         let at = format!("{}/answer", question.id);
         let answer =
             [&question.answer, &question.weak].into_iter().chain(&question.points).cloned();
+        let sections = question.sections.iter();
+        let sections = sections.map(|one| Passage::new(&one.title, at.clone(), [one.text.clone()]));
         let follow_ups = question.follow_ups.iter();
         let follow_ups =
             follow_ups.map(|next| Passage::new(&next.text, at.clone(), [next.answer.clone()]));
@@ -200,11 +202,16 @@ fn questions(interview: &Interview) -> impl Iterator<Item = Page> {
             title: question.text.clone(),
             file: Tool::Interview.page().into(),
             about: None,
-            asks: String::new(),
-            passages: [Passage::new(&question.text, at.clone(), answer)]
-                .into_iter()
-                .chain(follow_ups)
-                .collect(),
+            asks: question.also.join(", "),
+            passages: [Passage::new(
+                &question.text,
+                at.clone(),
+                answer.chain(question.also.clone()),
+            )]
+            .into_iter()
+            .chain(sections)
+            .chain(follow_ups)
+            .collect(),
         }
     })
 }

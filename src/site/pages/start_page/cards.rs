@@ -49,10 +49,9 @@ fn tool_words(tool: Tool) -> [&'static str; 3] {
         Tool::Advisor => {
             ["Get a design for your job, and what it guarantees", "A few questions, 3 min"]
         }
-        Tool::Interview => [
-            "A plan for the evening, with a quiz and questions to answer aloud",
-            "With a cheat sheet",
-        ],
+        Tool::Interview => {
+            ["A short round of questions, or a plan for the evening", "With a cheat sheet"]
+        }
         Tool::Sandbox => {
             ["Build your own scenario, or rebuild an incident", "Starts from an example"]
         }

@@ -23,7 +23,8 @@ const STATEMENT: &str = "Guarantee statement";
 const SCENARIO: &str = "Open the scenario that tests this statement";
 const MANUAL: &str = "Open the vendor’s manual";
 const NO_DESIGN: &str = "None of these designs fits";
-const UNTESTED: &str = "No run tests the advice below, so it has no guarantee statement.";
+const UNTESTED: &str =
+    "No run tests the advice below, so it has no code and no guarantee statement.";
 const NOT_FOR: &str = "This design is not enough if…";
 const OTHER_CASES: &str = "Is one of these your case?";
 const SIDE_BY_SIDE: &str = "The designs side by side";

@@ -36,6 +36,13 @@ struct Cell {
     run: Option<String>,
 }
 
+impl Cell {
+    fn content(&self, lessons: &[Lesson]) -> Result<Element, String> {
+        let Some(run) = &self.run else { return Ok(text_tag("span", "", &self.text)) };
+        Ok(text_tag("a", "", &self.text).with("href", LessonRun::of(lessons, run)?.href))
+    }
+}
+
 impl Comparison {
     /// Checks the `table` as it is written.
     pub(super) fn check(table: Entry<'_>, names: &mut Names<'_>, lessons: &[Lesson]) {
@@ -58,18 +65,26 @@ impl Comparison {
         Ok(tag("table", "side-by-side", [tag("thead", "", [head]), tag("tbody", "", rows)]))
     }
 
+    /// The same cells for a phone: one list for each column, so that the designs stay side by side.
+    pub fn by_column(&self, lessons: &[Lesson]) -> Result<Element, String> {
+        let mut lists = tag("div", "by-column", []);
+        for (index, column) in self.columns.iter().enumerate() {
+            let mut list = tag("dl", "", []);
+            for row in self.rows.iter().filter(|row| !row.extra) {
+                let cell = tag("dd", "", [row.cells[index].content(lessons)?]);
+                list.children.extend([text_tag("dt", "", &row.title), cell]);
+            }
+            lists.children.extend([text_tag("h2", "", column), list]);
+        }
+        Ok(lists)
+    }
+
     fn row(&self, row: &Row, lessons: &[Lesson]) -> Result<Element, String> {
         let class = if row.extra { "extra-row" } else { "" };
         let mut line = tag("tr", class, [text_tag("th", "", &row.title).with("scope", "row")]);
         for (cell, column) in row.cells.iter().zip(&self.columns) {
-            let content = match &cell.run {
-                Some(run) => {
-                    text_tag("a", "", &cell.text).with("href", LessonRun::of(lessons, run)?.href)
-                }
-                None => text_tag("span", "", &cell.text),
-            };
             // A phone shows each row as a list, with the column's name before each cell.
-            line.children.push(tag("td", "", [content]).with("data-column", column));
+            line.children.push(tag("td", "", [cell.content(lessons)?]).with("data-column", column));
         }
         Ok(line.with("data-row", &row.id))
     }

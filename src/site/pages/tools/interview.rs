@@ -17,6 +17,9 @@ pub struct Interview {
     tonight: Vec<String>,
     pub(in crate::pages) questions: Vec<Question>,
     pub(super) sheet: Option<Sheet>,
+    /// The answers' pictures, besides those of the sheet.
+    #[serde(default)]
+    diagrams: Vec<Whiteboard>,
 }
 
 /// The content of the cheat sheet.
@@ -67,8 +70,20 @@ pub(in crate::pages) struct Question {
     /// How the lesson's run relates to the question.
     pub note: Option<String>,
     pub text: String,
+    /// Its short name, for the index of the model answers.
+    pub name: Option<String>,
+    /// Other names under which interviewers ask it.
+    #[serde(default)]
+    pub also: Vec<String>,
     /// The model answer, in three sentences.
     pub answer: String,
+    /// The id of the answer's picture.
+    pub diagram: Option<String>,
+    /// The answer in full, if three sentences cannot hold it.
+    #[serde(default)]
+    pub sections: Vec<Section>,
+    /// The address of the code behind the answer.
+    pub code: Option<String>,
     /// What a good answer says. The candidate ticks them off.
     pub points: Vec<String>,
     /// What a weak answer says, and leaves out.
@@ -78,6 +93,20 @@ pub(in crate::pages) struct Question {
     #[serde(default)]
     pub sources: Vec<String>,
     pub see: Option<Reading>,
+}
+
+impl Question {
+    pub fn name(&self) -> &str {
+        self.name.as_ref().unwrap_or(&self.text)
+    }
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(in crate::pages) struct Section {
+    pub title: String,
+    pub text: String,
+    pub code: Option<String>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -103,8 +132,10 @@ impl Interview {
             for question in top.all("questions") {
                 check_question(question, names, lessons);
             }
-            let diagrams = interview.sheet.iter().flat_map(|sheet| &sheet.diagrams);
-            for (diagram, written) in diagrams.zip(top.all("sheet.diagrams")) {
+            let pictures = top.all("sheet.diagrams.id diagrams.id");
+            names.once(&pictures);
+            names.among(top.all("questions.diagram"), "diagram", &pictures);
+            for (diagram, written) in interview.diagrams().zip(top.all("sheet.diagrams diagrams")) {
                 diagram.check(written, names, lessons);
             }
             top.get("sheet.table").inspect(|table| Comparison::check(*table, names, lessons));
@@ -116,6 +147,10 @@ impl Interview {
     pub(super) fn groups(&self) -> [Vec<&Question>; 2] {
         let others = self.questions.iter().filter(|question| !self.tonight.contains(&question.id));
         [self.tonight.iter().filter_map(|id| self.question(id)).collect(), others.collect()]
+    }
+
+    pub(super) fn diagrams(&self) -> impl Iterator<Item = &Whiteboard> {
+        self.sheet.iter().flat_map(|sheet| &sheet.diagrams).chain(&self.diagrams)
     }
 
     fn question(&self, id: &str) -> Option<&Question> {

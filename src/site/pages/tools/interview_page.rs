@@ -1,14 +1,16 @@
-//! Renders the interview room. `static/interview.js` leads through each question's three steps.
+//! Renders the interview room. `static/interview.js` leads through each question's three steps,
+//! and `static/interview-round.js` through the short round.
 //!
 //! Without scripts, the room lists all questions with their answers.
 
 use lockscope_core::run::Link;
 use lockscope_diagram::Element;
 use lockscope_documents::prose::{address, plain, tag, text_tag};
-use lockscope_lesson::{Lesson, Level};
+use lockscope_lesson::Level;
 use lockscope_state::problem::page_id;
 
-use super::cheat_sheet::{ANSWERS, CHEAT_SHEET, MODEL_ANSWERS, MORE};
+use super::answers::{ANSWERS, Answers, MODEL_ANSWERS, MORE, follow_ups};
+use super::cheat_sheet::CHEAT_SHEET;
 use super::interview::{Interview, Question};
 use super::lesson_run::lesson_named;
 use super::plan::{Plan, QUESTIONS};
@@ -17,24 +19,43 @@ use crate::pages::static_page::{Shell, page};
 const TITLE: &str = "Interview";
 const ABOUT: &str = "Answer a question aloud, show it in the simulator, and compare with a model answer. A weak answer comes back until it is complete.";
 const SPOKEN: &str = "Answer aloud";
+/// The questions of a short round, if the file names none for tonight.
+const ROUND: usize = 12;
 
 /// The room, with a study plan that links to the site's other pages.
 ///
 /// # Errors
 /// A question names a lesson that does not exist.
-pub fn interview_page(
-    interview: &Interview,
-    plan: &Plan,
-    lessons: &[Lesson],
-    shell: &Shell<'_>,
-) -> Result<String, String> {
-    let screens = [overview(interview, plan), answering(), showing()];
+pub fn interview_page(answers: &Answers<'_>, shell: &Shell<'_>) -> Result<String, String> {
+    let screens = [overview(answers.interview, answers.plan), answering(), showing()];
     let mut main = tag("main", "tool interview", screens);
-    for question in interview.groups().concat() {
-        let lesson = lesson_named(lessons, &question.lesson)?;
-        main.children.push(model_answer(question, lesson, plan));
+    for question in answers.interview.groups().concat() {
+        main.children.push(model_answer(question, answers)?);
     }
     Ok(page(shell, TITLE, ABOUT, main))
+}
+
+/// The way in for a phone. The script adds the round's screens.
+fn short_round(interview: &Interview, size: usize) -> Element {
+    // A question takes a minute and a half, and some come twice.
+    let minutes = (size * 5).div_ceil(3);
+    let about = format!(
+        "About {minutes} minutes. Think through {size} questions, and check each answer. You need not type, talk or stay online."
+    );
+    let start = text_tag("a", "primary", "Start the short round").with("href", "#");
+    let round = [
+        text_tag("h2", "", "The short round"),
+        text_tag("p", "", about),
+        tag("p", "onward", [start.with("id", "start-round").with("data-size", size)]),
+    ];
+    let in_full = interview.questions.iter().filter(|question| !question.sections.is_empty());
+    let in_full = in_full.map(|one| (one.name(), format!("{MODEL_ANSWERS}#{}", one.id)));
+    let pages = [(ANSWERS, MODEL_ANSWERS.into()), ("Cheat sheet", CHEAT_SHEET.into())];
+    // `static/offline.js` keeps these pages together with this one.
+    let links = in_full.chain(pages).map(|(title, page)| {
+        tag("li", "", [text_tag("a", "", title).with("href", page).with("data-keep", "")])
+    });
+    tag("div", "", [tag("div", "needs-script", round), tag("ul", "further-reading", links)])
 }
 
 fn overview(interview: &Interview, plan: &Plan) -> Element {
@@ -51,17 +72,16 @@ fn overview(interview: &Interview, plan: &Plan) -> Element {
         lists.extend((!others.is_empty()).then(|| text_tag("h3", "", MORE)));
     }
     lists.extend((!others.is_empty()).then(|| list(&others)));
-    let start = text_tag("a", "primary needs-script", "Start").with("href", "#");
+    let start = text_tag("a", "plain needs-script", "Start").with("href", "#");
     let again =
         text_tag("a", "", "Repeat weak answers now").with("id", "repeat-now").with("hidden", "");
-    let link = |words, file| text_tag("a", "", words).with("href", file);
-    let ways =
-        tag("p", "onward", [start.with("id", "ask-me"), again, link(ANSWERS, MODEL_ANSWERS)]);
+    let ways = tag("p", "onward", [start.with("id", "ask-me"), again]);
+    let size = if tonight.is_empty() { others.len().min(ROUND) } else { tonight.len() };
+    let ways_in = tag("div", "ways-in", [short_round(interview, size), plan.element(size)]);
     let spoken = text_tag("h2", "", SPOKEN).with("id", QUESTIONS).with("tabindex", "-1");
     // The script lists the ideas to revise.
     let revision = tag("div", "", []).with("id", "revision");
-    tag("section", "", [heading(TITLE), result_note()])
-        .holding(plan.elements())
+    tag("section", "", [heading(TITLE), result_note(), ways_in])
         .holding([revision, spoken, text_tag("p", "", ABOUT), ways])
         .holding(lists)
         .with("id", "overview")
@@ -105,20 +125,14 @@ fn showing() -> Element {
     tag("section", "", [tag("div", "run-bar", bar), note]).with("id", "showing").with("hidden", "")
 }
 
-/// The third step.
-fn model_answer(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
+/// The third step. The short round shows it without the parts of the class `spoken`.
+fn model_answer(question: &Question, answers: &Answers<'_>) -> Result<Element, String> {
+    let lesson = lesson_named(answers.lessons, &question.lesson)?;
     let points = question.points.iter().map(|point| {
         tag(
             "label",
             "choice",
             [Element::new("input").with("type", "checkbox"), text_tag("span", "", point)],
-        )
-    });
-    let follow_ups = question.follow_ups.iter().map(|follow_up| {
-        tag(
-            "details",
-            "",
-            [text_tag("summary", "", &follow_up.text), text_tag("p", "", &follow_up.answer)],
         )
     });
     let sources =
@@ -132,18 +146,20 @@ fn model_answer(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
         ..Link::default()
     };
     let parts = [
-        text_tag("p", "kicker needs-script", "Step 3 of 3: compare"),
+        text_tag("p", "kicker spoken needs-script", "Step 3 of 3: compare"),
         heading(&question.text),
         text_tag("blockquote", "model", &question.answer),
-        tag("div", "own", [text_tag("h2", "", "You typed"), tag("p", "", [])]).with("hidden", ""),
-        tag("fieldset", "", [text_tag("legend", "", "Tick what you said")]).holding(points),
+        answers.explanation(question, "h2")?,
+        tag("div", "own spoken", [text_tag("h2", "", "You typed"), tag("p", "", [])])
+            .with("hidden", ""),
+        tag("fieldset", "spoken", [text_tag("legend", "", "Tick what you said")]).holding(points),
         text_tag("p", "note", &question.weak),
         text_tag("h2", "", "The interviewer asks next"),
-        tag("div", "", follow_ups),
-        further_reading(question, lesson, plan),
+        follow_ups(question),
+        answers.links(question)?,
         tag(
             "p",
-            "onward",
+            "onward spoken",
             [
                 text_tag("button", "primary needs-script", "Next question").with("type", "button"),
                 text_tag("a", "", "Cheat sheet").with("href", CHEAT_SHEET),
@@ -154,7 +170,7 @@ fn model_answer(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
     let mut section =
         tag("section", "model-answer", parts).holding(sources).with("id", &question.id);
     if let Some(problem) = &question.problem
-        && let Some(page) = plan.problem_page(problem)
+        && let Some(page) = answers.plan.problem_page(problem)
     {
         let address = format!("{page}#question={}", question.id);
         section = section.with("data-problem", address).with("data-problem-id", page_id(problem));
@@ -162,21 +178,9 @@ fn model_answer(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
     if question.judgement {
         section = section.with("data-judgement", "");
     }
-    section
+    Ok(section
         .with("data-run", format!("lessons/{}", address(lesson, run)))
-        .with("data-note", question.note.as_deref().unwrap_or_default())
-}
-
-/// Links to the question's `see` page, if the site has it, and to the question's lesson.
-fn further_reading(question: &Question, lesson: &Lesson, plan: &Plan) -> Element {
-    let part = Link { lesson: lesson.id.clone(), part: question.part.clone(), ..Link::default() };
-    let to_lesson = text_tag("a", "", format!("Lesson: {}", lesson.title))
-        .with("href", format!("lessons/{}", address(lesson, part)));
-    let note = question.note.iter().map(|note| text_tag("span", "quiet", format!(" {note}")));
-    let page = question.see.iter().filter(|reading| plan.has_page(&reading.page)).map(|reading| {
-        tag("li", "", [text_tag("a", "", &reading.title).with("href", &reading.page)])
-    });
-    tag("ul", "further-reading", page).holding([tag("li", "", [to_lesson]).holding(note)])
+        .with("data-note", question.note.as_deref().unwrap_or_default()))
 }
 
 fn heading(text: &str) -> Element {

@@ -6,6 +6,7 @@
 mod advisor;
 mod advisor_check;
 mod advisor_page;
+mod answers;
 mod cheat_sheet;
 mod comparison;
 mod interview;
@@ -18,8 +19,8 @@ mod whiteboard;
 
 pub use advisor::{Advisor, Answer, Question};
 pub use advisor_page::advisor_page;
-pub use cheat_sheet::cheat_sheet;
-pub(crate) use cheat_sheet::{CHEAT_SHEET, MODEL_ANSWERS, model_answers};
+pub(crate) use answers::{Answers, MODEL_ANSWERS};
+pub(crate) use cheat_sheet::{CHEAT_SHEET, cheat_sheet};
 pub use interview::Interview;
 pub(crate) use interview_page::interview_page;
 pub(crate) use lesson_run::lesson_named;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use lockscope_diagram::Element;
-use lockscope_documents::prose::{plain, tag, text_tag};
+use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::quiz::QUIZ;
 use lockscope_state::problem::page_id;
 
@@ -16,6 +16,8 @@ use crate::pages::course::{Course, Tool};
 pub(super) const QUESTIONS: &str = "spoken-questions";
 /// The id of the built-in problem whose solution is a fenced lock.
 const FENCING_PROBLEM: &str = "pause";
+/// The kind of the step that needs a keyboard. The plan is complete without it.
+const OPTIONAL: &str = "problem";
 
 /// What the site has for the study plan. The default plan has only the questions and the cheat
 /// sheet.
@@ -35,7 +37,8 @@ struct Step {
     /// `problem` or `sheet`.
     kind: &'static str,
     title: &'static str,
-    about: String,
+    about: &'static str,
+    minutes: u32,
     page: String,
 }
 
@@ -66,14 +69,17 @@ impl Plan {
         has_it.then(|| format!("lessons/{}.html", page_id(id)))
     }
 
-    /// The plan's heading, its list of steps, and a row with the *Next* button and further links.
-    pub(super) fn elements(&self) -> [Element; 3] {
-        let steps = self.steps();
-        let next = text_tag("a", "primary", format!("Next: {}", steps[0].title));
+    /// The plan with its length, its steps, and a row with the *Next* button and further links.
+    pub(super) fn element(&self, questions: usize) -> Element {
+        let steps = self.steps(questions as u32);
+        let required = steps.iter().filter(|step| step.kind != OPTIONAL);
+        let minutes: u32 = required.map(|step| step.minutes).sum();
+        let next = text_tag("a", "plain", format!("Next: {}", steps[0].title));
         let next = next.with("href", &steps[0].page).with("id", "next-step");
         let rows = steps.into_iter().map(|step| {
             let link = text_tag("a", "", step.title).with("href", step.page);
-            let parts = [link, text_tag("span", "quiet", step.about), tag("b", "", [])];
+            let about = text_tag("span", "quiet", format!("{}. {} min", step.about, step.minutes));
+            let parts = [link, about, tag("b", "", [])];
             tag("li", "", parts).with("data-step", step.kind)
         });
         let list = tag("ol", "plan", rows).with("data-lessons", self.core.join(" "));
@@ -86,56 +92,54 @@ impl Plan {
             .has_page(Tool::Advisor.page())
             .then(|| link(Tool::Advisor.title(), Tool::Advisor.page()));
         let links = further.chain(advisor).chain([link("Save my work", "lessons/my-work.html")]);
-        [
-            tag("h2", "", [plain("The plan for tonight")]),
+        let parts = [
+            text_tag("h2", "", "The whole plan"),
+            text_tag("p", "", format!("About {minutes} minutes, best at a desk.")),
             list,
             tag("p", "onward", [next]).holding(links),
-        ]
+        ];
+        tag("div", "", parts)
     }
 
-    fn steps(&self) -> Vec<Step> {
-        let step = |kind, title, about: &str, page: &str| Step {
+    fn steps(&self, questions: u32) -> Vec<Step> {
+        let step = |kind, title, about, minutes, page: &str| Step {
             kind,
             title,
-            about: about.into(),
+            about,
+            minutes,
             page: page.into(),
         };
         let core = self.core.first().map(|first| {
-            let about = format!("Break each lock yourself. {} min", self.core_minutes);
-            step("lessons", "Take the core lessons", &about, &format!("lessons/{first}.html"))
+            let (about, page) = ("Break each lock yourself", format!("lessons/{first}.html"));
+            step("lessons", "Take the core lessons", about, self.core_minutes, &page)
         });
         // A lesson with the quiz's id has its address.
         let is_free = |site: &Arc<Contents>| site.lessons.iter().all(|lesson| lesson.id != QUIZ);
         let has_quiz =
             self.has_page("lessons/quiz.html") && self.site.as_ref().is_some_and(is_free);
+        let (has_article, spoken) = (self.has_page(ARTICLE), format!("#{QUESTIONS}"));
         let steps = [
-            self.has_page(ARTICLE).then(|| {
-                step("reading", "Read the article", "Leases, fencing and Redlock. 10 min", ARTICLE)
+            has_article.then(|| {
+                step("reading", "Read the article", "Leases, fencing and Redlock", 10, ARTICLE)
             }),
             core,
             has_quiz.then(|| {
-                let about = "Find your wrong beliefs. 10 min";
-                step("quiz", "Take the quiz", about, "lessons/quiz.html")
+                step("quiz", "Take the quiz", "Find your wrong beliefs", 10, "lessons/quiz.html")
             }),
             Some(step(
                 "questions",
                 "Answer questions aloud",
-                "Compare with a checklist. 3 min each",
-                &format!("#{QUESTIONS}"),
+                "With a checklist",
+                3 * questions,
+                &spoken,
             )),
-            self.has_page(ARTICLE).then(|| {
-                let about = "A walk-through for a senior round. 15 min";
-                step("reading", "Design a lock service", about, WALK_THROUGH)
+            has_article.then(|| {
+                step("reading", "Design a lock service", "For a senior round", 15, WALK_THROUGH)
             }),
-            self.problem_page(FENCING_PROBLEM).as_ref().map(|page| {
-                step(
-                    "problem",
-                    "Write a lock that survives a pause",
-                    "An adversary attacks your code. 10 min",
-                    page,
-                )
+            Some(step("sheet", "Read the cheat sheet", "It prints on one page", 2, CHEAT_SHEET)),
+            self.problem_page(FENCING_PROBLEM).map(|page| {
+                step(OPTIONAL, "Optional: write a lock", "An adversary attacks it", 10, &page)
             }),
-            Some(step("sheet", "Print the cheat sheet", "One page for the way there", CHEAT_SHEET)),
         ];
         steps.into_iter().flatten().collect()
     }

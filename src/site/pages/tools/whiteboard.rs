@@ -22,6 +22,8 @@ const ROW: usize = 26;
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Whiteboard {
+    /// The name by which a question shows it.
+    pub id: Option<String>,
     title: String,
     /// `LESSON/VARIANT`.
     run: String,
@@ -88,14 +90,28 @@ impl Whiteboard {
     /// The title, the diagram and the algorithm's steps.
     pub fn figure(&self, lessons: &[Lesson]) -> Result<Element, String> {
         let LessonRun { run, href } = LessonRun::of(lessons, &self.run)?;
-        let placed = self.rows.iter().map(|row| self.place(row, &run));
+        let title = tag("h2", "", [text_tag("a", "", &self.title).with("href", href)]);
+        let diagram = self.diagram(&run)?;
+        let steps = Cluster::of(Rc::new(run))
+            .steps(Moment::default(), &Options { tokens: true, ..Options::default() });
+        Ok(tag("div", "whiteboard", [title, diagram]).holding(steps))
+    }
+
+    /// The diagram as an answer's picture.
+    pub fn picture(&self, lessons: &[Lesson]) -> Result<Element, String> {
+        let diagram = self.diagram(&LessonRun::of(lessons, &self.run)?.run)?;
+        Ok(tag("figure", "whiteboard", [text_tag("figcaption", "", &self.title), diagram]))
+    }
+
+    fn diagram(&self, run: &Run) -> Result<Element, String> {
+        let placed = self.rows.iter().map(|row| self.place(row, run));
         let mut rows: Vec<PlacedRow> = placed.collect::<Result<_, _>>()?;
         rows.sort_by_key(|row| row.event);
         let height = HEAD + ROW * rows.len() + 6;
         let lanes = self.lanes.iter().enumerate().flat_map(|(index, lane)| {
             let x = self.x_of_lane(index);
             let node = run.names().nodes.iter().position(|node| lane.nodes.contains(&node.id));
-            let hue = node.map_or("", |node| hue_class(&run, ProcId(node as u16)));
+            let hue = node.map_or("", |node| hue_class(run, ProcId(node as u16)));
             let head = text_tag("text", &format!("board-head {hue}"), &lane.title);
             [
                 tag("path", "board-lifeline", []).with("d", format!("M{x} {HEAD}V{height}")),
@@ -108,11 +124,7 @@ impl Whiteboard {
         let told = Vec::from_iter(rows.iter().map(|row| row.words.as_str())).join("; ");
         let diagram =
             tag("svg", "", lanes.chain(marks)).with("viewBox", format!("0 0 {WIDTH} {height}"));
-        let title = tag("h2", "", [text_tag("a", "", &self.title).with("href", href)]);
-        let steps = Cluster::of(Rc::new(run))
-            .steps(Moment::default(), &Options { tokens: true, ..Options::default() });
-        Ok(tag("div", "whiteboard", [title, diagram.with("role", "img").with("aria-label", told)])
-            .holding(steps))
+        Ok(diagram.with("role", "img").with("aria-label", told))
     }
 
     fn x_of_lane(&self, index: usize) -> usize {
