@@ -20,6 +20,8 @@ const FIELD_BOOSTS = { title: 2, asks: 1.2, headings: 1, text: 1 };
 const KIND_BOOSTS = /** @type {Record<string, number>} */ ({ case: 0.7, challenge: 0.5 });
 /** "Expiration" and "expired" share a stem, so a lesson whose title has the query's own words gets this weight. */
 const EXACT_TITLE_BOOST = 1.5;
+/** That weight grows by this times the query's share of the title, because further words narrow a lesson's subject. */
+const TITLE_SHARE_BOOST = 1;
 const PASSAGE_BOOSTS = { story: 1, deeper: 0.8, source: 0.4 };
 const PAIR_BOOST = 0.6;
 /** The weight of the first synonym. Each further synonym's weight is multiplied by this again. */
@@ -125,9 +127,12 @@ function completer(/** @type {string[]} */ texts) {
   }).filter(stemOf);
 }
 
-/** Whether a title has all these words in the same form, or with a longer ending. */
-function hasExactly(/** @type {string} */ title, /** @type {string[]} */ words) {
-  return words.every((word) => wordsOf(title).some((other) => other.startsWith(word) && stemOf(other) === stemOf(word)));
+/** A page's weight for having all these words in its title, in the same form or with a longer ending. */
+function titleBoost(/** @type {Page} */ { kind, title }, /** @type {string[]} */ words) {
+  const own = wordsOf(title).filter(stemOf);
+  const matches = (/** @type {string} */ word, /** @type {string} */ other) => other.startsWith(word) && stemOf(other) === stemOf(word);
+  if (kind !== "lesson" || !words.every((word) => own.some((other) => matches(word, other)))) return 1;
+  return EXACT_TITLE_BOOST + TITLE_SHARE_BOOST * own.filter((other) => words.some((word) => matches(word, other))).length / own.length;
 }
 
 /** Returns the function that searches a site. */
@@ -187,7 +192,7 @@ export function searcher(/** @type {{ pages: Page[], synonyms: Record<string, st
     const least = LEAST_SHARE * Math.max(...scored.map(({ score }) => score));
     // An exact title changes only the order. If it raised the best score, it would push other pages off the list.
     const good = scored.filter(({ score }) => score > least)
-      .map(({ page, score }) => ({ page, score: page.kind === "lesson" && hasExactly(page.title, words) ? score * EXACT_TITLE_BOOST : score }))
+      .map(({ page, score }) => ({ page, score: score * titleBoost(page, words) }))
       .sort((one, other) => other.score - one.score).slice(0, MOST_HITS);
     return { hits: good.map(({ page }) => ({ page, passages: bestPassages(page, weights), terms: [...weights.keys()] })), synonyms: used };
   };

@@ -123,7 +123,10 @@ test("a learner's own words have the right page among the first three", page(asy
 }));
 
 test("a title with the word itself comes first, and the article comes before the cases", page(async ({ open }) => {
-  const [expiration, redlock] = await filesFor(await openToday(open, "#/search"), ["expiration", "redlock"]);
+  const queries = ["expiration", "redlock", "fencing", "fencing token", "Fencing tokens"];
+  const [expiration, redlock, ...fencing] = await filesFor(await openToday(open, "#/search"), queries);
+  // "The limits of fencing tokens" has the same words, but more besides.
+  for (const files of fencing) assert.equal(files[0], "lessons/fencing-tokens.html");
   assert.equal(expiration[0], "lessons/lease-expiration.html");
   assert.equal(redlock[0], "lessons/redlock.html");
   assert.ok(redlock.slice(0, 6).includes("article.html"), redlock.join(" "));
