@@ -71,6 +71,22 @@ function listen() {
 }
 
 /**
+ * Replaces the shapes that the style sheet adds, such as the needle, with elements. A script can measure only those.
+ * @param {HTMLElement} slide
+ */
+function replacePseudoElements(slide) {
+  const standIns = [...slide.querySelectorAll(":not(svg *)")].flatMap((parent) => ["::before", "::after"].flatMap((side) => {
+    const style = getComputedStyle(parent, side);
+    if (style.content !== '""') return [];
+    const standIn = document.createElement("span");
+    for (const name of style) standIn.style.setProperty(name, style.getPropertyValue(name));
+    return [{ parent, side, standIn }];
+  }));
+  for (const { parent, side, standIn } of standIns) parent[side === "::before" ? "prepend" : "append"](standIn);
+  slide.classList.add("has-stand-ins");
+}
+
+/**
  * Offers the figure as a PNG file, laid out for a slide whatever the size of the window.
  * @param {Figure} figure
  */
@@ -83,5 +99,6 @@ export async function downloadFigure({ root, fragment }) {
   slide.classList.add("is-slide");
   slide.inert = true;
   root.closest("main")?.append(slide);
+  replacePseudoElements(slide);
   await savePicture(`${fragment.slice(1).replace("&design", "").replaceAll("=", "-")}.png`, slide).finally(() => slide.remove());
 }

@@ -38,16 +38,18 @@ function plainColour(value) {
   return `rgba(${[red, green, blue].map((part) => Math.round(255 * Number(part))).join(", ")}, ${alpha})`;
 }
 
+/** A length, or a percentage of `whole`. */
+const pixels = (/** @type {string} */ value, /** @type {number} */ whole) => parseFloat(value) * (value.endsWith("%") ? whole / 100 : 1);
+
 /**
- * The background, the border and the outline of an element.
+ * The background, the border, the outline and the ring of an element.
  * @param {CSSStyleDeclaration} style
  * @param {DOMRect} box
  */
 function frames(style, { x, y, width, height }) {
   const [across, down = across] = style.borderBottomLeftRadius.split(" ");
-  const radius = (/** @type {string} */ value, /** @type {number} */ whole) => parseFloat(value) * (value.endsWith("%") ? whole / 100 : 1);
   const most = across === down && !across.endsWith("%") ? Math.min(width, height) / 2 : Infinity;
-  const [rx, ry] = [Math.min(radius(across, width), most), Math.min(radius(down, height), most)];
+  const [rx, ry] = [Math.min(pixels(across, width), most), Math.min(pixels(down, height), most)];
   const area = (inset = 0) => ({ x: x + inset, y: y + inset, width: width - 2 * inset, height: height - 2 * inset, rx, ry });
   const drawn = style.backgroundColor === "rgba(0, 0, 0, 0)" ? [] : [shape("rect", { ...area(), fill: plainColour(style.backgroundColor) })];
   /** @param {string} line `border-top` or `outline` */
@@ -64,7 +66,36 @@ function frames(style, { x, y, width, height }) {
   else drawn.push(...borders.flatMap(({ ends, own }) => (own ? [shape("line", { ...ends, ...own })] : [])));
   const outline = pen("outline");
   if (outline && parseFloat(style.outlineOffset) <= 0) drawn.push(shape("rect", { ...area(outline["stroke-width"] / 2), ...outline }));
+  // A ring is a shadow outside the box, without an offset or a blur.
+  const [, colour, spread] = /^([^)]+\)) 0px 0px 0px ([\d.]+)px$/.exec(style.boxShadow) ?? [];
+  if (colour) drawn.push(shape("rect", { ...area(-spread / 2), fill: "none", stroke: plainColour(colour), "stroke-width": spread }));
   return drawn;
+}
+
+/**
+ * The shape of an element that is not drawn as a box: a radio button, or a colour cut to a polygon or to a symbol.
+ * @param {Element} element
+ * @param {CSSStyleDeclaration} style
+ * @param {DOMRect} box
+ * @returns {Element[] | undefined}
+ */
+function ownShape(element, style, { x, y, width, height }) {
+  if (element.matches("[type=radio]")) {
+    const [middle, r, ink] = [{ cx: x + width / 2, cy: y + height / 2 }, Math.min(width, height) / 2, plainColour(style.color)];
+    const dot = element.matches(":checked") ? [shape("circle", { ...middle, r: 0.6 * r, fill: ink })] : [];
+    return [shape("circle", { ...middle, r: r - 0.5, fill: "none", stroke: ink }), ...dot];
+  }
+  const fill = plainColour(style.backgroundColor);
+  const [, corners] = /^polygon\(([^(]+)\)$/.exec(style.clipPath) ?? [];
+  if (corners) {
+    const points = corners.split(", ").map((corner) => corner.split(" ").map((value, axis) => [x, y][axis] + pixels(value, [width, height][axis])));
+    return [shape("polygon", { points: points.join(" "), fill })];
+  }
+  const [, source] = /^url\("data:image\/svg\+xml,(.+)"\)$/.exec(style.maskImage ?? "") ?? [];
+  if (!source) return undefined;
+  const symbol = new DOMParser().parseFromString(decodeURIComponent(source).replaceAll("black", fill), "image/svg+xml").documentElement;
+  for (const [name, value] of Object.entries({ x, y, width, height, fill })) symbol.setAttribute(name, String(value));
+  return [symbol];
 }
 
 /**
@@ -131,7 +162,9 @@ function selfContained(source) {
  */
 function redraw(element, lifted) {
   const [style, box] = [getComputedStyle(element), element.getBoundingClientRect()];
-  if (element.matches(LEFT_OUT) || style.display === "none" || style.clipPath !== "none" || style.opacity === "0") return [];
+  if (element.matches(LEFT_OUT) || style.display === "none" || style.opacity === "0") return [];
+  const own = ownShape(element, style, box);
+  if (own || style.clipPath !== "none") return own ?? [];
   const { x, y, width, height } = box;
   if (element instanceof SVGSVGElement) {
     const copy = selfContained(element);
