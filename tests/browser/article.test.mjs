@@ -111,7 +111,7 @@ test("each figure draws its subject, on a phone too", page(async ({ open }) => {
     "pause=13.5s": ["−$10", "−$20"],
     "check=6.5s": ["the gap"],
     "check=3s": ["check fails"],
-    "fencing=14s": ["Highest", "token 42"],
+    "fencing=14s": ["Highest", "41 < 42", "token 43"],
     "replica=3s": ["Replica", "the copy of A’s key is lost"],
     "replica=1s": ["lucky", "the copy of A’s key arrives"],
     "acquiring=2s": ["5 OKs in flight"],
@@ -176,17 +176,32 @@ test("a figure downloads as a picture for a slide, at the reader's value, also f
   const tab = await openArticle(open, PHONE, "#better-locks=8s&design=redlock");
   const figure = tab.locator("#better-locks");
   await figure.getByRole("button", { name: "Share" }).click();
+  // The PNG is made from an SVG file, whose shapes are easier to count than pixels.
+  await tab.evaluate(() => {
+    const { createObjectURL } = URL;
+    URL.createObjectURL = (blob) => createObjectURL(blob.type.includes("svg") ? (globalThis.drawing = blob) : blob);
+  });
   const [file] = await Promise.all([tab.waitForEvent("download"), figure.getByRole("button", { name: "Download picture" }).click()]);
   assert.equal(file.suggestedFilename(), "better-locks-8s-redlock.png");
   const png = readFileSync(await file.path());
   // A PNG file's header has its size at these offsets.
   const [width, height] = [16, 20].map((offset) => png.readUInt32BE(offset));
   assert.ok(width >= 1900 && height < width, `${width} × ${height}`);
+  const drawn = (selector) => tab.evaluate(async (shapes) => {
+    // The page's security policy would complain about the file's style sheet.
+    const markup = (await globalThis.drawing.text()).replace(/<style>[^<]*<\/style>/, "");
+    return new DOMParser().parseFromString(markup, "image/svg+xml").querySelectorAll(shapes).length;
+  }, selector);
+  const [tip, needle, ring, dot] = ["polygon", "rect[width='2']", "rect[stroke-width='1.5']", "circle:not([fill=none])"];
+  for (const [mark, count] of [[tip, 1], [needle, 3], [ring, 1], [dot, 1]]) assert.equal(await drawn(mark), count, mark);
+  // A narrow band, as the stage may have, shows symbols instead of words.
+  await figure.evaluate(async (narrow) => (await import(new URL("picture.js", location.href))).savePicture("narrow.svg", narrow));
+  assert.ok(await drawn("[viewBox='0 0 12 12'] > path") > 0);
   assert.ok(await figure.getByRole("radio", { name: "Redlock" }).isChecked());
   assert.equal(await tab.locator(".is-slide").count(), 0);
 }));
 
-/** Runs in the page. Shows every frame of every figure, and names the labels that overlap or are cut off. */
+/** Runs in the page. Shows every frame of every figure, and names the labels that overlap, are cut off or are missing. */
 function labelFlaws() {
   // Text in a hidden SVG group still has a box, and so does text that is only for screen readers.
   const hides = ({ display, clipPath }) => display === "none" || clipPath.startsWith("inset");
@@ -221,6 +236,11 @@ function labelFlaws() {
           const room = element.closest(".outcome-band > li, .entry, .node")?.getBoundingClientRect() ?? { left: 0, right: innerWidth, top, bottom };
           if (!isWithin(box, room)) report(`“${text}” is cut off`);
         });
+        const told = figure.querySelector(".figure-says").textContent;
+        const balances = labels.filter(({ element, text }) => element.matches("text") && /^\$\d/.test(text));
+        const last = balances.toSorted((one, other) => one.box.right - other.box.right).at(-1)?.text;
+        const end = [[/both deposits arrive|lucky|harmless/i, /^\$130$/], [/lost\.|overwrites/, /(not|should be) \$130$/]].find(([words]) => words.test(told));
+        if (end && figure.matches(".has-timing") && !end[1].test(last)) report(`the picture ends at ${last}, but the words are “${told}”`);
       }
     }
   }
@@ -232,7 +252,14 @@ function labelFlaws() {
   return { flaws, frames };
 }
 
-test("in no frame does a label overlap another, or get cut off", page(async ({ open }) => {
+/** Runs in the page. The listings that have a wrapped line. */
+const wrappedListings = () => [...document.querySelectorAll("pre")].filter((listing) => {
+  const height = listing.offsetHeight;
+  listing.style.whiteSpace = "pre";
+  return listing.offsetHeight < height;
+}).map((listing) => listing.textContent);
+
+test("each frame shows the end that it tells, no label overlaps another or is cut off, and no code wraps", page(async ({ open }) => {
   // The further widths are the narrowest ones at which each set of labels is shown.
   for (const width of ALL_CASES ? [320, 360, 370, 580, 788, 800] : [360, 800]) {
     for (const article of ARTICLES) {
@@ -242,6 +269,7 @@ test("in no frame does a label overlap another, or get cut off", page(async ({ o
       assert.deepEqual(flaws, [], `at ${width} px`);
       assert.ok(frames > article.frames, `${frames} frames`);
       assert.ok(await sideways(tab) <= 0);
+      if (width >= 360) assert.deepEqual(await tab.evaluate(wrappedListings), [], `at ${width} px`);
       await tab.close();
     }
   }
