@@ -49,6 +49,12 @@ jobs:
       - uses: ./.github/actions/set-up
         with:
           cache-key: ${{ matrix.name }}
+      # Debian 12 has neither Consul nor kube-apiserver, so the stage `snippets` takes conda-forge's.
+      - uses: mamba-org/setup-micromamba@v3
+        if: matrix.name == 'tools'
+        with:
+          init-shell: none
+          generate-run-shell: false
       # Firefox does not start as root in a home folder of another user.
       - run: HOME=/root cargo xtask test --only ${{ matrix.stages }}
         env:

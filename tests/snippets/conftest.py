@@ -1,17 +1,21 @@
 """The fixtures. A server starts when the first test needs it."""
 
 import itertools
-from contextlib import ExitStack
+import os
+from contextlib import ExitStack, nullcontext
 
 import pytest
 from redis import Redis
 
+import downloads
 import servers
 from databases import Mysql, Postgres
 from script import Run
 from snippets import SHOWN
 
 numbers = itertools.count()
+# An HTTP client would send even a request for this machine to the user's proxy.
+os.environ["no_proxy"] = ",".join(filter(None, [servers.HOST, os.environ.get("no_proxy")]))
 
 
 @pytest.fixture(scope="session")
@@ -36,6 +40,26 @@ def redis_port():
 def zookeeper_port():
     with servers.zookeeper() as port:
         yield port
+
+
+@pytest.fixture(scope="session", autouse=True)
+def downloaded(request):
+    """Finds a program that may need a download. That goes on while the other tests run."""
+    is_needed = any(needs_download(item) for item in request.session.items)
+    with downloads.started() if is_needed else nullcontext() as find:
+        yield find
+
+
+@pytest.fixture(scope="module")
+def consul_port(downloaded):
+    with servers.consul(downloaded("consul")) as port:
+        yield port
+
+
+@pytest.fixture(scope="module")
+def cluster(downloaded):
+    with servers.kubernetes(downloaded("kube-apiserver"), downloaded("etcd")) as started:
+        yield started
 
 
 @pytest.fixture
@@ -81,6 +105,10 @@ def redis(redis_port):
     return connect
 
 
+def needs_download(item):
+    return not {"consul_port", "cluster"}.isdisjoint(item.fixturenames)
+
+
 def pytest_collection_modifyitems(items):
-    # These tests judge what all others have run.
-    items.sort(key=lambda item: item.path.name == "test_coverage.py")
+    # The coverage tests judge what all others have run.
+    items.sort(key=lambda item: (item.path.name == "test_coverage.py", needs_download(item)))

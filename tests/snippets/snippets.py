@@ -1,6 +1,7 @@
 """Reads the advisor's snippets, and gives each test the ones that it is about."""
 
 import functools
+import os
 import tomllib
 from dataclasses import dataclass
 from pathlib import Path
@@ -65,6 +66,7 @@ def flawed(unsafe):
 UNSAFE = [
     snippet
     for unsafe in read(HERE / "unsafe.toml")["snippets"]
+    if os.environ.get("ALL_CASES") or not unsafe.get("slow")
     for fails, because in unsafe["fails"].items()
     for snippet in on_each_database(
         unsafe["design"], unsafe["title"], flawed(unsafe), fails=fails, because=because

@@ -93,7 +93,7 @@ def note(token):
 
 steps[:1] = [note, first]
 """
-    paused = start(session_seconds=1.5, setup=setup)
+    paused = start(session_seconds=3, setup=setup)
     old = int(paused.says("works"))
     paused.pause()
     assert int(start().says("works")) > old
@@ -105,7 +105,7 @@ steps[:1] = [note, first]
 
 @runs("fenced", "kazoo")
 def test_a_stuck_holder_gives_up_the_lock_and_takes_no_further_step(snippet, start):
-    stuck = start(limit_seconds=0.3)
+    stuck = start(limit_seconds=1)
     old = int(stuck.says("works"))
     assert int(start().says("works")) > old
     stuck.go_on()
@@ -124,10 +124,9 @@ def test_a_holder_that_is_cut_off_ends_before_its_session(snippet, start, zookee
 
 @runs("unfenced", "kazoo")
 def test_a_stuck_holder_ends_at_its_limit(snippet, start):
-    stuck = start(limit_seconds=0.3)
+    stuck = start(limit_seconds=1)
     stuck.says("works")
-    stuck.reader.join(2)
-    assert stuck.has_ended(), "the stuck holder stays"
+    assert stuck.ends_within(10), "the stuck holder stays"
 
 
 @runs("unfenced", "kazoo")

@@ -62,6 +62,10 @@ class Worker:
     def has_ended(self):
         return not self.reader.is_alive()
 
+    def ends_within(self, seconds):
+        self.reader.join(seconds)
+        return self.has_ended()
+
     def exit_code(self):
         until(self.has_ended, "the worker’s end")
         return self.process.wait()

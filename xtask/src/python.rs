@@ -51,10 +51,10 @@ pub fn provide() -> Result<(), String> {
     run(program(PYTHON.find()?).args(["-m", "venv", "--clear"]).arg(environment()))?;
     // The file pins every package, and none needs to run a script of its own to be installed.
     let options = ["--quiet", "--disable-pip-version-check", "--no-deps", "--only-binary=:all:"];
-    run(module("pip").arg("install").args(options).args(["--requirement", REQUIREMENTS])).map_err(
-        |error| {
-            format!("the Python packages could not be installed (is there a network?): {error}")
-        },
-    )?;
+    // The tests import few of the thousands of modules in the clients for Kubernetes and Stripe.
+    let packages = ["--no-compile", "--requirement", REQUIREMENTS];
+    run(module("pip").arg("install").args(options).args(packages)).map_err(|error| {
+        format!("the Python packages could not be installed (is there a network?): {error}")
+    })?;
     fs::write(&stamp, wanted).map_err(about(&stamp))
 }
