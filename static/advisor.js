@@ -116,7 +116,15 @@ async function copy(text, source, status, done) {
 
 const copyStatement = (design) => copy(markdownOf(design), design.querySelector(".statement"), design.querySelector("[role=status]"), WORDS.copied);
 
+/** A line of code that wraps goes on to the right of its own indentation, so that Python keeps its shape on a phone. */
+function codeLine(text) {
+  const line = element("span", {}, text);
+  line.style.setProperty("--hang", `${text.search(/[^ ]/) + 2}ch`);
+  return line;
+}
+
 for (const code of all(".design-code pre")) {
+  code.replaceChildren(...code.textContent.split(/(?<=\n)/).map(codeLine));
   const status = element("span", { className: "quiet", role: "status" });
   const ariaLabel = `${WORDS.copyCode}: ${code.parentElement.firstElementChild.textContent}`;
   const onclick = () => copy(`${code.textContent}\n`, code, status, WORDS.copiedCode);
