@@ -115,6 +115,7 @@ test("a learner's own words have the right page among the first three", page(asy
     ["why not check the lock before the write", "lessons/lease-expiration.html"],
     ["redlock sequentially", "interview.html#in-turn"],
     ["redis single threaded", "interview.html#single-threaded"],
+    ...["Ticketmaster", "design bookmyshow", "movie ticket booking", "seat reservation system"].map((name) => [name, "interview.html#seat-hold"]),
     ["how to test a lock", "interview.html#testing"],
     ["design a lock service", "lock-service.html"],
     ["what does my lock guarantee", "advisor.html"],

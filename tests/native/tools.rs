@@ -28,7 +28,7 @@ fn a_mistake_in_the_advisors_file_is_named() {
         ("limit = \"order\"", "limit = \"gone\"", "no limit `gone`"),
         ("near = [\"", "near = [\"gone\", \"", "no limit `gone`"),
         ("limit = \"order\"", "limit = \"order\", next = \"span\"", "names a limit on a path"),
-        ("says = \"Store the attempt", "# ", "this code needs `text` or `says`"),
+        ("says = \"Terraform locks its state", "# ", "this code needs `text` or `says`"),
         ("manual = \"https:", "manual = \"javascript:", "must start with https://"),
     ] {
         assert!(ADVISOR.contains(from), "{from}");
