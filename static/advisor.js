@@ -38,11 +38,12 @@ function ownWords(answers) {
 
 const answersInAddress = () => new URLSearchParams(location.hash.slice(1));
 
-/** `#design=ID` shows a design in its usual words, without any answers. */
+/** `#design=ID` shows a design without any answers, in the words of the `job` if there is one. */
 function pathInAddress() {
   const answers = answersInAddress();
   const design = all(".design").find(({ dataset }) => dataset.design === answers.get("design"))?.dataset.design;
-  return design && !answers.has(JOB) ? { steps: [], words: rules.words, todos: [], design } : follow(rules, answers, ownWords(answers));
+  if (!design) return follow(rules, answers, ownWords(answers));
+  return { steps: [], words: { ...rules.words, ...rules.jobs.find(({ id }) => id === answers.get(JOB))?.words }, todos: [], design };
 }
 
 /** The address with these steps, and with the user's own words if they belong to them. */
@@ -82,7 +83,9 @@ function show() {
     list.hidden = path.todos.length === 0;
   }
   for (const status of all("[role=status]")) status.textContent = "";
-  if (path.design && number === 0) shown.querySelector(".lead").after(fitIt);
+  const isNamed = Boolean(path.design) && number === 0;
+  advisor.classList.toggle("code-first", isNamed);
+  if (isNamed) shown.querySelector(".lead").after(fitIt);
   else fitIt.remove();
   listAnswers(path);
   advisor.querySelector(".comparison").hidden = Boolean(path.open) && path.steps.length > 0;

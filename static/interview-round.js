@@ -20,8 +20,8 @@ const WORDS = {
   knew: "I knew it",
   missed: "I missed it",
   leave: "Leave",
-  knewAll: (/** @type {number} */ all) => `Round finished: you know all ${all} answers.`,
-  knewMost: (/** @type {number} */ count, /** @type {number} */ all) => `Round finished: you know ${count} of ${all} answers. The one that you missed comes again tomorrow.`,
+  knewAll: (/** @type {number} */ all) => `Round finished: you marked all ${all} answers as known.`,
+  knewMost: (/** @type {number} */ count, /** @type {number} */ all) => `Round finished: you marked ${count} of ${all} answers as known. The one that you missed comes again tomorrow.`,
   notKept: "This browser saves nothing, so it will forget that.",
 };
 

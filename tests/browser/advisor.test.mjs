@@ -49,7 +49,7 @@ test("own words stay text, Back and Change return to a question, and the stateme
   await heading(tab).getByText("Two workers <b>ship</b> & bill at the same time.").waitFor();
   await choose(tab, [/overwrites/, /start over/, /takes over by itself/, /^etcd/, /accepts every write/, /do not know/, /^It deletes/, "Not yet"]);
   await tab.reload();
-  await tab.getByRole("button", { name: "Copy the statement" }).click();
+  await tab.getByRole("button", { name: "Copy the guarantee" }).click();
   await tab.getByText("Copied as Markdown.").waitFor();
   const copied = await tab.evaluate(() => navigator.clipboard.readText());
   assert.match(copied, /^## A lock in etcd.*\\<b\\>ship\\<\/b\\> \\& bill.*Data can be lost.*- \[ \] To do: Make the release/s);

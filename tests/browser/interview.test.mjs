@@ -98,7 +98,7 @@ test("one thumb finishes the short round without WebAssembly, and missed questio
     asked.push(id);
   }
   assert.deepEqual([new Set(asked).size, asked.slice(12)], [12, ["redis", "charge"]]);
-  await tab.getByText("Round finished: you know all 12 answers.").waitFor();
+  await tab.getByText("Round finished: you marked all 12 answers as known.").waitFor();
   await tab.locator(".plan").getByText("12 of 12").waitFor();
   assert.equal(await tab.getByText("Complete, again tomorrow").count(), 12);
   await link(tab, "Another round of 12").waitFor();

@@ -177,7 +177,7 @@ impl Writer<'_> {
             }
             statement.children.extend([text_tag("dt", "", title), line]);
         }
-        let copy = text_tag("button", "plain needs-script", "Copy the statement")
+        let copy = text_tag("button", "plain needs-script", "Copy the guarantee")
             .with("type", "button")
             .with("data-copy", "");
         let status = tag("p", "quiet", []).with("role", "status");
