@@ -54,7 +54,8 @@ fn a_mistake_in_the_rooms_file_is_named() {
     let read = |text: &str| Interview::parse(text, &lessons);
     read(INTERVIEW).unwrap();
     for (from, to, expected) in [
-        ("lesson = \"break-it\"\ntext", "lesson = \"write-skew\"\ntext", "needs a task"),
+        ("lesson = \"break-it\"\nname", "lesson = \"write-skew\"\nname", "needs a task"),
+        ("diagram = \"seat\"", "diagram = \"gone\"", "no diagram `gone`"),
         ("part = \"raft\"", "part = \"gone\"", "no part `gone`"),
         ("tonight = [", "tonight = [\"gone\", ", "there is no question `gone`"),
         ("tonight = [", "tonight = [\"redis\", ", "found `redis` twice"),

@@ -10,9 +10,6 @@ use super::lesson_run::lesson_named;
 use super::plan::Plan;
 use crate::pages::static_page::{Shell, page};
 
-/// The file of the model answers.
-pub const MODEL_ANSWERS: &str = "model-answers.html";
-
 pub(super) const ANSWERS: &str = "Model answers";
 pub(super) const MORE: &str = "More questions";
 const ABOUT: &str = "The answers to an interviewer’s questions, with their follow-ups.";

@@ -3,12 +3,10 @@
 use lockscope_diagram::{Element, tag, text_tag};
 
 use super::advisor::Advisor;
-use super::answers::{Answers, MODEL_ANSWERS};
+use super::answers::Answers;
 use super::interview::Note;
+use super::interview_paths::MODEL_ANSWERS;
 use crate::pages::static_page::{Shell, page};
-
-/// The cheat sheet's file in a site.
-pub const CHEAT_SHEET: &str = "cheat-sheet.html";
 
 const SHEET: &str = "Distributed locks on one page";
 const ABOUT: &str = "It prints on one page. ";

@@ -9,9 +9,9 @@ use lockscope_documents::prose::{address, plain, tag, text_tag};
 use lockscope_lesson::Level;
 use lockscope_state::problem::page_id;
 
-use super::answers::{ANSWERS, Answers, MODEL_ANSWERS, MORE, follow_ups};
-use super::cheat_sheet::CHEAT_SHEET;
+use super::answers::{ANSWERS, Answers, MORE, follow_ups};
 use super::interview::{Interview, Question};
+use super::interview_paths::{CHEAT_SHEET, MODEL_ANSWERS};
 use super::lesson_run::lesson_named;
 use super::plan::{Plan, QUESTIONS};
 use crate::pages::static_page::{Shell, page};

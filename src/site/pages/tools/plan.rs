@@ -7,7 +7,7 @@ use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::quiz::QUIZ;
 use lockscope_state::problem::page_id;
 
-use super::cheat_sheet::CHEAT_SHEET;
+use super::interview_paths::CHEAT_SHEET;
 use crate::contents::Contents;
 use crate::pages::article_paths::{ARTICLE, WALK_THROUGH};
 use crate::pages::course::{Course, Tool};
