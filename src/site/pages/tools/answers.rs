@@ -12,6 +12,7 @@ use crate::pages::static_page::{Shell, page};
 
 pub(super) const ANSWERS: &str = "Model answers";
 pub(super) const MORE: &str = "More questions";
+const INDEX: &str = "index-of-answers";
 const ABOUT: &str = "The answers to an interviewer’s questions, with their follow-ups.";
 
 /// What an answer is made from.
@@ -36,7 +37,8 @@ impl Answers<'_> {
             tag("li", "", [link])
         });
         let index = tag("nav", "answer-index screen", [tag("ul", "", index)]);
-        let top = [text_tag("h1", "", ANSWERS), index.with("aria-label", "Index")];
+        let top =
+            [text_tag("h1", "", ANSWERS), index.with("id", INDEX).with("aria-label", "Index")];
         let mut sides = sides.into_iter();
         let main = tag("main", "tool cheat-sheet has-answers", top).holding(sides.next());
         let more = sides.map(|side| tag("div", "more-answers", [text_tag("h2", "", MORE), side]));
@@ -44,7 +46,7 @@ impl Answers<'_> {
     }
 
     fn entry(&self, question: &Question) -> Result<Element, String> {
-        let back = text_tag("a", "", "Back to the index").with("href", "#top");
+        let back = text_tag("a", "", "Back to the index").with("href", format!("#{INDEX}"));
         let parts = [
             text_tag("h2", "", &question.text),
             text_tag("p", "", &question.answer),
