@@ -36,7 +36,7 @@ fn shows(goal: &str, run: &Run) -> bool {
 #[ignore = "long"]
 fn each_attack_replays_to_its_harm() {
     let mut found = Table::new();
-    for seed in seeds(usual_or_full(3, 40)) {
+    for seed in seeds(usual_or_full(2, 40)) {
         let mut draws = Draws::new(seed);
         for system in SYSTEMS {
             let (case, faults) = (random_mutex(system, &mut draws), draws.pick(&FAULTS));

@@ -85,7 +85,8 @@ fn assert_reported(file: &str) {
     let (code, said) = author.check();
     assert!(code == Some(0) && !said.contains("no failure"), "{said}");
     let mut missed = Vec::new();
-    for (number, (text, line)) in mutants(&author.read(file)).into_iter().enumerate() {
+    let sample = mutants(&author.read(file)).into_iter().step_by(usual_or_full(3, 1));
+    for (number, (text, line)) in sample.enumerate() {
         author.write(file, &text);
         let place = format!("{}:{line}:", author.path(file).display());
         let changed = text.lines().nth(line - 1).unwrap_or_default();

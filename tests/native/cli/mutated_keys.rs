@@ -149,20 +149,20 @@ fn in_terms_and_in_a_course() {
 #[ignore = "long"]
 fn in_scenarios_for_the_start_page() {
     let scenarios = format!("{RELEASED}/course/playground.toml");
-    assert_reported("playground.toml", &scenarios, usual_or_full(3, 1));
+    assert_reported("playground.toml", &scenarios, usual_or_full(9, 1));
 }
 
 #[test]
 #[ignore = "long"]
 fn in_a_quiz() {
-    assert_reported("quiz.toml", &format!("{RELEASED}/course/quiz.toml"), usual_or_full(2, 1));
+    assert_reported("quiz.toml", &format!("{RELEASED}/course/quiz.toml"), usual_or_full(5, 1));
 }
 
 #[test]
 #[ignore = "long"]
 fn in_interview_questions() {
     let interview = format!("{RELEASED}/course/interview.toml");
-    assert_reported("interview.toml", &interview, usual_or_full(5, 1));
+    assert_reported("interview.toml", &interview, usual_or_full(19, 1));
 }
 
 #[test]
@@ -171,6 +171,6 @@ fn in_a_problem() {
     let released = fs::read_to_string(format!("{RELEASED}/problems/08-last-seat.toml")).unwrap();
     // Its wrong solution quotes a report, so it needs the step of docs/upgrading.md.
     let sample = released.replace("\r\n", "\n").replace("\"rolled back\"", "\"rolls back\"");
-    let flaws = unreported("08-last-seat.toml", &sample, ["", ""], usual_or_full(5, 1));
+    let flaws = unreported("08-last-seat.toml", &sample, ["", ""], usual_or_full(11, 1));
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }

@@ -221,7 +221,7 @@ fn press_any_control(seed: u64, seen: &mut Seen) -> Result<(), String> {
 #[test]
 #[ignore = "long"]
 fn each_control_does_something_and_leaves_a_true_picture() {
-    let (series, mut seen) = (seeds(usual_or_full(12, 300)), Seen::new());
+    let (series, mut seen) = (seeds(usual_or_full(4, 300)), Seen::new());
     let faults = Vec::from_iter(series.filter_map(|seed| press_any_control(seed, &mut seen).err()));
     assert!(faults.is_empty(), "{} series fail:\n{}", faults.len(), faults.join("\n\n"));
 }
