@@ -17,7 +17,7 @@ pub(crate) struct LabelSpace {
     limits: Area,
     boxes: Vec<Area>,
     /// Lines with their crossing penalty.
-    lines: Vec<(Point, Point, i32)>,
+    lines: Vec<((Point, Point), i32)>,
     box_rows: Vec<Vec<u32>>,
     line_rows: Vec<Vec<u32>>,
 }
@@ -61,9 +61,17 @@ impl LabelSpace {
     }
 
     fn cross(&mut self, from: Point, to: Point, cost: i32) {
+        let ends = if from.x <= to.x { (from, to) } else { (to, from) };
+        let rows = self.rows(from.y.min(to.y), from.y.max(to.y));
+        // A long run draws many lines on the same pixels. One entry stands for them all.
+        let mut near = self.line_rows.get(rows.start).into_iter().flatten().map(|id| *id as usize);
+        if let Some(same) = near.find(|id| self.lines[*id].0 == ends) {
+            self.lines[same].1 += cost;
+            return;
+        }
         let id = self.lines.len() as u32;
-        self.lines.push(if from.x <= to.x { (from, to, cost) } else { (to, from, cost) });
-        for row in self.rows(from.y.min(to.y), from.y.max(to.y)) {
+        self.lines.push((ends, cost));
+        for row in rows {
             self.line_rows[row].push(id);
         }
     }
@@ -83,12 +91,13 @@ impl LabelSpace {
 
     /// The total penalty of the lines that cross a box.
     pub fn crossings(&self, area: &Area) -> i32 {
-        let (mut seen, mut cost) = (Vec::<u32>::new(), 0);
-        for row in self.rows(area.top, area.bottom) {
+        let (rows, mut cost) = (self.rows(area.top, area.bottom), 0);
+        for row in rows.clone() {
             for id in &self.line_rows[row] {
-                let (from, to, price) = self.lines[*id as usize];
-                if !seen.contains(id) && crosses((from, to), area) {
-                    seen.push(*id);
+                let ((from, to), price) = self.lines[*id as usize];
+                // A line is listed in each of its rows, and counts in the first that the box has too.
+                let is_first = row == rows.start || from.y.min(to.y) >= row as i32 * ROW;
+                if is_first && crosses((from, to), area) {
                     cost += price;
                 }
             }
