@@ -12,6 +12,8 @@ pub const PAGE: &str = lockscope_state::story::tasks::HOMEWORK_PAGE;
 pub const LONGEST_NAME: usize = 100;
 
 const VERSION: u32 = 1;
+const MOST_ITEMS: usize = 1000;
+const TOO_LONG: &str = "This assignment has more than 1,000 tasks. Split it into several.";
 const NO_LINK: &str = "This is not the link of an assignment.";
 const DAMAGED: &str = "The assignment’s link is cut off or changed. Copy the whole link again.";
 const NEWER: &str = "A newer version of Lockscope has made this assignment.";
@@ -115,6 +117,9 @@ impl Assignment {
         let (title, names) = value("title=").zip(value("items=")).ok_or(DAMAGED)?;
         if sum != checksum(&title, &names) {
             return Err(DAMAGED);
+        }
+        if names.split(',').count() > MOST_ITEMS {
+            return Err(TOO_LONG);
         }
         let mut items = Vec::new();
         for name in names.split(',') {

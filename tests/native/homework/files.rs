@@ -1,7 +1,9 @@
 //! An assignment's link and a student's file outlast their way, or name what is wrong.
 
 use expect_test::expect;
-use lockscope_homework::{Assignment, HandedIn, Submission, named_assignments, strings, unpack};
+use lockscope_homework::{
+    Assignment, HandedIn, Item, Submission, named_assignments, strings, unpack,
+};
 
 use super::support::{RIGHT, assignment, other_assignment, submission, zipped};
 
@@ -15,6 +17,16 @@ fn the_formats_of_version_1_stay_as_they_are() {
     expect![[r#"
         {"lockscope_homework":1,"assignment":"homework=1.6af43514&title=Week+3:+%C3%A9+%26+%231&items=take-turns,lease-expiration.1.challenge","name":"Zo\u00eb","student_id":"","saved_ms":0,"answers":{"take-turns":["sleep 1s"]}}
     "#]].assert_eq(&submission("Zoë", &["sleep 1s"]).write());
+}
+
+#[test]
+fn a_link_with_more_than_a_thousand_tasks_is_refused() {
+    let read = |count| {
+        let items = (0..count).map(|number| Item::Problem(format!("task-{number}")));
+        Assignment::read(&Assignment::new("Long", items.collect()).query())
+    };
+    assert_eq!(read(1000).map(|assignment| assignment.items.len()), Ok(1000));
+    assert!(read(1001).unwrap_err().contains("more than 1,000 tasks"));
 }
 
 #[test]
