@@ -8,7 +8,7 @@ import { siteStorage } from "./storage.js";
 export const KEY = "lockscope.interview";
 
 /**
- * The reviews of this visit. They stand in while storage is blocked or full.
+ * The reviews that could not be stored, because storage is blocked or full.
  * @type {Map<string, Review>}
  */
 const unsaved = new Map();

@@ -63,7 +63,7 @@ impl LabelSpace {
     fn cross(&mut self, from: Point, to: Point, cost: i32) {
         let ends = if from.x <= to.x { (from, to) } else { (to, from) };
         let rows = self.rows(from.y.min(to.y), from.y.max(to.y));
-        // A long run draws many lines on the same pixels. One entry stands for them all.
+        // A long run draws many lines on the same pixels, so they share one entry.
         let mut near = self.line_rows.get(rows.start).into_iter().flatten().map(|id| *id as usize);
         if let Some(same) = near.find(|id| self.lines[*id].0 == ends) {
             self.lines[same].1 += cost;

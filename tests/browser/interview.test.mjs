@@ -69,7 +69,7 @@ test("the plan is on the first screen, follows the candidate's progress, and lea
   assert.deepEqual(await statuses(), ["Read", "1 of 6", "", "1 of 12", "", "", ""]);
   const minutes = (await tab.locator(".plan li:not([data-step=problem]) span").allInnerTexts()).map((about) => Number(/(\d+) min$/.exec(about)[1]));
   await tab.getByText(`About ${minutes.reduce((sum, one) => sum + one)} minutes`).waitFor();
-  await link(tab, "Answer questions aloud").click();
+  await link(tab, "Answer the questions").click();
   await tab.locator("h2:focus", { hasText: "Answer aloud" }).waitFor();
 }));
 
@@ -102,6 +102,25 @@ test("one thumb finishes the short round without WebAssembly, and missed questio
   await tab.locator(".plan").getByText("12 of 12").waitFor();
   assert.equal(await tab.getByText("Complete, again tomorrow").count(), 12);
   await link(tab, "Another round of 12").waitFor();
+}));
+
+test("keys alone answer a question of the short round, and Back corrects the mark", page(async ({ open }) => {
+  const tab = await openRoom(open, "");
+  const pressByKeys = async (name) => {
+    const focused = tab.getByRole("button", { name }).and(tab.locator(":focus"));
+    await tab.locator("h1:focus").waitFor();
+    for (let stops = 0; stops < 10 && await focused.count() === 0; stops += 1) await tab.keyboard.press("Tab");
+    await focused.press("Enter");
+  };
+  await link(tab, "Start the short round").press("Enter");
+  await pressByKeys("Show the answer");
+  await pressByKeys("I knew it");
+  await tab.getByText("Short round: 1 of 12 known").waitFor();
+  await tab.goBack();
+  await tab.locator("#mutex").waitFor();
+  await pressByKeys("I missed it");
+  await link(tab, "Leave").click();
+  await tab.getByText("Weak, again tomorrow").waitFor();
 }));
 
 test("each model answer is two presses away, and its links lead to code", page(async ({ open }) => {

@@ -190,8 +190,9 @@ fn passages(lesson: &Lesson) -> Vec<Passage> {
 fn questions(interview: &Interview) -> impl Iterator<Item = Page> {
     interview.questions.iter().map(|question| {
         let at = format!("{}/answer", question.id);
+        let answer = [&question.answer, &question.weak].into_iter().chain(&question.points);
         let answer =
-            [&question.answer, &question.weak].into_iter().chain(&question.points).cloned();
+            Passage::new(&question.text, at.clone(), answer.chain(&question.also).cloned());
         let sections = question.sections.iter();
         let sections = sections.map(|one| Passage::new(&one.title, at.clone(), [one.text.clone()]));
         let follow_ups = question.follow_ups.iter();
@@ -203,15 +204,7 @@ fn questions(interview: &Interview) -> impl Iterator<Item = Page> {
             file: Tool::Interview.page().into(),
             about: None,
             asks: question.also.join(", "),
-            passages: [Passage::new(
-                &question.text,
-                at.clone(),
-                answer.chain(question.also.clone()),
-            )]
-            .into_iter()
-            .chain(sections)
-            .chain(follow_ups)
-            .collect(),
+            passages: [answer].into_iter().chain(sections).chain(follow_ups).collect(),
         }
     })
 }

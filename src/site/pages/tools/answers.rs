@@ -52,7 +52,7 @@ impl Answers<'_> {
             text_tag("p", "", &question.answer),
             self.explanation(question, "h3")?,
             follow_ups(question),
-            self.links(question)?.holding([tag("li", "to-index", [back])]),
+            self.links(question)?.holding([tag("li", "", [back])]),
         ];
         Ok(tag("article", "", parts).with("id", &question.id))
     }

@@ -9,7 +9,7 @@ use super::interview_paths::MODEL_ANSWERS;
 use crate::pages::static_page::{Shell, page};
 
 const SHEET: &str = "Distributed locks on one page";
-const ABOUT: &str = "It prints on one page. ";
+const ABOUT: &str = "You can print this page. ";
 
 /// The diagrams and the table of the interview's file. A file without them gives its model answers.
 ///

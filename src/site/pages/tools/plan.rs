@@ -128,8 +128,8 @@ impl Plan {
             }),
             Some(step(
                 "questions",
-                "Answer questions aloud",
-                "With a checklist",
+                "Answer the questions",
+                "Aloud, with a checklist",
                 3 * questions,
                 &spoken,
             )),
