@@ -68,6 +68,11 @@ impl Narrator<'_> {
                 self.whose(client),
                 name(client)
             ),
+            Question::Restarted(client) => format!(
+                "{} crashed between two writes, and wrote again after its restart. That may have \
+                 finished the update, or be another one. {JOB_DECIDES}",
+                name(client)
+            ),
             Question::UnseenRow { client, writer, row } => format!(
                 "{} found no row while {} write of {} was uncommitted, and never read it later. A final \
                  condition would decide.",

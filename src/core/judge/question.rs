@@ -26,6 +26,8 @@ pub enum Question {
     SomeRounds(ProcId),
     /// This client's write took effect without an answer, and so did its next one.
     Retried(ProcId),
+    /// This client crashed in the middle of an update, and wrote other cells after its restart.
+    Restarted(ProcId),
     /// A client found no row just before another committed one, and never looked at it afterwards.
     UnseenRow { client: ProcId, writer: ProcId, row: RowId },
 }
@@ -39,6 +41,7 @@ impl Question {
                 | Question::HalfSeen { .. }
                 | Question::SomeRounds(_)
                 | Question::Retried(_)
+                | Question::Restarted(_)
                 | Question::UnseenRow { .. }
         )
     }

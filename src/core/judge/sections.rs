@@ -29,6 +29,9 @@ pub(super) struct SectionState {
     pub round: u32,
     /// The cells that the section has sent a write to.
     pub cells: Cells,
+    /// The cells to which a write was applied, and those among them that got a new value.
+    pub written: Cells,
+    pub changed: Cells,
     /// The version of the first read of each cell that the program reads twice, and keeps.
     pub first_looks: Table<CellId, u32>,
     /// The work that the section's next write performs.
@@ -94,6 +97,15 @@ impl SectionState {
         self.cells.iter().any(|cell| other.cells.has(cell)) || self.writes.values().any(meets)
     }
 
+    /// Whether this section made writes that an earlier one had left out, and changed nothing twice.
+    fn could_finish(&self, earlier: &SectionState) -> bool {
+        self.closed.is_some()
+            && !self.is_cut()
+            && self.written.iter().any(|cell| !earlier.written.has(cell))
+            && self.cells.iter().all(|cell| self.written.has(cell) || earlier.written.has(cell))
+            && !self.changed.iter().any(|cell| earlier.changed.has(cell))
+    }
+
     fn turns_out_torn(&self) -> bool {
         if self.has_applied() {
             return self.lacks_a_write();
@@ -122,6 +134,17 @@ impl Sections {
             unsettled.push(section);
             SectionState::default()
         })
+    }
+
+    /// The section in which a restarted client may have finished an unnamed update of cells.
+    pub fn redo_of(&self, section: Section) -> Option<Section> {
+        let state = self.get(section).filter(|state| {
+            state.closed == Some(SectionEnd::Crashed) && state.serves == [None; 2] && !state.uses.0
+        })?;
+        let ((_, redo), its_state) = self.all.iter().find(|((_, other), its_state)| {
+            other.client == section.client && *other > section && its_state.has_applied()
+        })?;
+        its_state.could_finish(state).then_some(*redo)
     }
 
     /// Lets a settled section settle again.

@@ -90,3 +90,37 @@ fn a_job_that_takes_effect_twice_is_duplicate_work() {
     ];
     doubled.iter().for_each(|case| case.expect("verdict Duplicate work"));
 }
+
+/// The data decides: whatever the crash point, a run whose cells all end at 1 has no half-finished
+/// update, and any other run has harm.
+#[test]
+fn a_restart_that_finishes_an_update_leaves_nothing_half_finished() {
+    let forms = [
+        ("write @ = 1", true),
+        ("write @ = 1 where @ == 0", true),
+        ("read @; if @ == 0; write @ = @ + 1; end", true),
+        ("read @; write @ = @ + 1", false),
+    ];
+    for ((form, is_idempotent), cells) in
+        forms.into_iter().flat_map(|form| [(form, &["x", "y"][..]), (form, &["x", "y", "z"])])
+    {
+        let writes = Vec::from_iter(cells.iter().map(|cell| form.replace('@', cell))).join("; ");
+        let all_done = Vec::from_iter(cells.iter().map(|cell| format!("{cell} == 1")));
+        for (program, nth) in [writes.clone(), format!("acquire; {writes}; release")]
+            .iter()
+            .flat_map(|program| (2..=cells.len()).map(move |nth| (program, nth)))
+        {
+            let crash = format!("kill client-a before write#{nth}");
+            let case = |edits: &str| {
+                let case = Case::new(&[("x", 0), ("y", 0), ("z", 0)]);
+                case.client("client-a", "0s", program).edits(edits)
+            };
+            case(&crash).expect("verdict Half-finished update");
+            let restarted = format!("{crash}; at 3s restart client-a");
+            let declared = case(&restarted).at_end(&all_done.join(" and ")).verdict();
+            assert_eq!(declared.harmed(), !is_idempotent, "{program}, {restarted}");
+            let verdict = if is_idempotent { "Cannot tell" } else { "Half-finished update" };
+            case(&restarted).expect(&format!("verdict {verdict}"));
+        }
+    }
+}

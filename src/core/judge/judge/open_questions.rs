@@ -126,6 +126,22 @@ impl Judge {
         declined.map(Question::NeverMet).or(unused.map(Question::UnusedQuorums))
     }
 
+    /// Without a `job` line, only a final condition says whether the writes after a restart have
+    /// finished the interrupted update, or are another one.
+    pub(super) fn close_restarts(&mut self) {
+        if self.out.verdict.final_broken > Some(0) {
+            return;
+        }
+        for section in self.torn.clone() {
+            let Some(redo) = self.sections.redo_of(section) else { continue };
+            self.count_as_torn(EventId(self.heard), section, false);
+            self.count_as_torn(EventId(self.heard), redo, false);
+            if self.setup.final_condition.is_none() {
+                self.out.questions.push(Question::Restarted(section.client));
+            }
+        }
+    }
+
     /// Leaves open the harm that depends on where one update ends and the next begins. A final
     /// condition says what is right, so a scenario with one has no such question.
     pub(super) fn close_updates(&mut self) {

@@ -108,6 +108,11 @@ impl Judge {
         self.check_retry(id, op.section, place, write.retry, adds && outdated.is_none());
         if let Some(cell) = self.data.cells.get_mut(usize::from(op.cell.0)) {
             let old = std::mem::replace(cell, write.value);
+            let state = self.sections.state(op.section);
+            state.written.join(Cells::one(op.cell));
+            if old != write.value {
+                state.changed.join(Cells::one(op.cell));
+            }
             if self.setup.hears.is_some() {
                 self.journal.push((node, op.section, Applied::Cell(op.cell, old)));
             }
