@@ -17,7 +17,8 @@ use crate::built_in;
 #[command(after_help = "\
 Prints each error as file:line:column, including anything that a published lesson still needs.
 It reads a folder as `build` does, and looks up every name in its files. It plays the scenarios of
-playground.toml, and simulates each instance of quiz.toml. Each file can be checked alone.
+playground.toml, and simulates each instance of quiz.toml. A lesson, a problem or a file of
+the course can be checked alone; sandbox.toml, designs and articles only with their folder.
 For a problem, it attacks the starter and each solution. Each of them counts as one assertion.
 `run` and `search` need only a scenario. The last line is
 N lessons, N assertions passed, N failed")]

@@ -33,8 +33,8 @@ pub struct Options {
     #[arg(long, value_name = "RANGE", verbatim_doc_comment)]
     vary: Option<String>,
     /// Shares of runs: harm, false_expiry, overlap, stale_accepted, stale_rejected,
-    /// stalled. Times: recovery, median_wait, longest_wait, idle. Others: throughput,
-    /// load, failed_attempts, messages
+    /// stalled, undecided. Times: recovery, median_wait, longest_wait, idle. Others:
+    /// throughput, load, failed_attempts, messages
     #[arg(long, value_name = "LIST", default_value = "harm,false_expiry", verbatim_doc_comment)]
     measure: String,
     /// The runs of each value, with seeds from --seed on. Without it, 1000 or the lesson's.
