@@ -1,5 +1,5 @@
-//! Whether the time of `lockscope run` and `lockscope build` grows with the work and no faster. Each
-//! command gets some work, and then ten times as much. A factor near ten is linear.
+//! Whether the time of `lockscope run`, `search` and `build` grows with the work and no faster. Each
+//! command gets some work, and then about ten times as much. A factor near ten is linear.
 //!
 //! `build` needs the page, so run `cargo xtask build` first.
 
@@ -12,7 +12,7 @@ use lockscope_core::run::Run;
 use lockscope_lesson::draft_of_bytes;
 
 const ROUNDS: usize = 3;
-const FORMATS: [&str; 5] = ["log", "json", "mermaid", "svg", "markdown"];
+const FORMATS: [&str; 6] = ["log", "json", "mermaid", "svg", "timing-svg", "markdown"];
 
 fn main() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("growth");
@@ -23,6 +23,7 @@ fn main() {
     runs(&folder, "with a lock", &format!(r#""acquire", {deposit}, "release""#), 2_800);
     runs(&folder, "with a lost update in each round", deposit, 6_000);
     stores(&folder);
+    searches(&folder);
     builds(&folder);
     fs::remove_dir_all(folder).expect("the folder can be removed");
 }
@@ -50,9 +51,9 @@ program = ["repeat {rounds}", {lines}, "sleep 5ms", "end"]
         Run::of(lesson.compile("base", &[]).expect("the scenario is right")).record.events.len()
     });
     println!("run {title}: {few} and {many} events");
-    report("folded log", files.map(|(name, _)| best(folder, &["run", name])));
+    report("folded log", files.map(|(name, _)| median(folder, &["run", name])));
     for format in FORMATS {
-        report(format, files.map(|(name, _)| best(folder, &["run", name, "--format", format])));
+        report(format, files.map(|(name, _)| median(folder, &["run", name, "--format", format])));
     }
 }
 
@@ -89,10 +90,32 @@ program = ["let n = 0", "repeat {rounds}", "let n = n + 1", {lines} "end"]
 "#
             );
             fs::write(folder.join("store.toml"), text).expect("the file can be written");
-            best(folder, &["run", "store.toml"])
+            median(folder, &["run", "store.toml"])
         });
         report(name, times);
     }
+}
+
+/// The pauses to try grow with the square of the clients, and each run with their number. So 21
+/// clients are 9.3 times the work of 10.
+fn searches(folder: &Path) {
+    let times = [10, 21].map(|clients| {
+        let text = format!(
+            r#"[scenario]
+system = "lease"
+cells = {{ x = 0 }}
+settings = {{ "resource.check" = "token", "resource.reads" = "token" }}
+[scenario.clients.client]
+copies = {clients}
+every = "100ms"
+program = ["acquire as token", "read x fence token", "work 1s", "write x = x + 1 fence token", "release"]
+"#
+        );
+        fs::write(folder.join("search.toml"), text).expect("the file can be written");
+        median(folder, &["search", "search.toml"])
+    });
+    println!("search: 10 and 21 clients");
+    report("pauses", times);
 }
 
 /// Builds sites from copies of the lesson that `lockscope new` writes.
@@ -106,14 +129,14 @@ fn builds(folder: &Path) {
             let file = folder.join(&course).join(format!("{number:04}-{id}.md"));
             fs::write(file, template.replace("slow-deposit", &id)).expect("it can be written");
         }
-        best(folder, &["build", &course, "--out", &site])
+        median(folder, &["build", &course, "--out", &site])
     });
     println!("build: 100 and 1000 lessons");
     report("site", times);
 }
 
-/// Seconds of the fastest of several runs of the program.
-fn best(folder: &Path, arguments: &[&str]) -> f64 {
+/// The median seconds of several runs of the program.
+fn median(folder: &Path, arguments: &[&str]) -> f64 {
     let mut command = Command::new(env!("CARGO_BIN_EXE_lockscope"));
     command.args(arguments).current_dir(folder).stdout(Stdio::null());
     let seconds = |_| {
@@ -122,7 +145,9 @@ fn best(folder: &Path, arguments: &[&str]) -> f64 {
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         start.elapsed().as_secs_f64()
     };
-    (0..ROUNDS).map(seconds).fold(f64::MAX, f64::min)
+    let mut times = Vec::from_iter((0..ROUNDS).map(seconds));
+    times.sort_by(f64::total_cmp);
+    times[ROUNDS / 2]
 }
 
 fn report(name: &str, [small, large]: [f64; 2]) {
