@@ -59,10 +59,8 @@ impl Drawing<'_> {
             ["stale holder", "stale"]
         };
         let wording = Wording::plain("f-hold halo s-ground", texts).in_hue(belief.client);
-        let [_, below] = Spot::beside(below(strip), 0);
-        let [_, above] = Spot::beside(above(strip), 0);
-        let wording = wording.within(extent);
-        self.label((Topic::Stale, belief.client), extent.left, wording, &[below, above]);
+        let spots = [Spot::right(below(strip), 0), Spot::right(above(strip), 0)];
+        self.label((Topic::Stale, belief.client), extent.left, wording.within(extent), &spots);
     }
 
     /// Draws a period in which a client is paused, down, waiting, or working without a lock.
@@ -196,13 +194,10 @@ impl Drawing<'_> {
             _ => return,
         };
         let is_check = matches!(topic, Topic::Check | Topic::FailedCheck);
-        let rows = [above(strip), below(strip)].map(|y| {
-            let [left, right] = Spot::beside(y, if is_check { 0 } else { -3 });
-            [right, left]
-        });
-        let mut spots = rows.concat();
+        let reach = if is_check { 0 } else { -3 };
+        let mut spots = [above(strip), below(strip)].map(|y| Spot::beside(y, reach)).concat();
         // A client's bar ends at its release, which leaves room on the lane itself.
-        let [_, on_lane] = Spot::beside(strip.middle(), 6);
+        let on_lane = Spot::right(strip.middle(), 6);
         spots.extend(matches!(kind, IncidentKind::ReleaseFails { .. }).then_some(on_lane));
         self.label((topic, node), x, wording, &spots);
     }

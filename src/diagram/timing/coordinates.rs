@@ -47,6 +47,14 @@ pub(super) struct Span {
     pub to: Micros,
 }
 
+impl Span {
+    /// Ends the period at `now` at the latest. Returns whether it has begun by then.
+    pub fn cut_off(&mut self, now: Micros) -> bool {
+        self.to = self.to.min(now);
+        self.from <= now
+    }
+}
+
 /// A row of the diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Lane {

@@ -199,7 +199,7 @@ impl Drawing<'_> {
                 Look::Owned(client) => Wording::bold("f-hold", texts).in_hue(client),
                 Look::Wrong => Wording::bold("f-danger", texts),
             };
-            let [_, right] = Spot::beside((bar.top + bar.bottom) / 2, 0);
+            let right = Spot::right((bar.top + bar.bottom) / 2, 0);
             return self.label((Topic::Newest, owner), bar.right, wording, &[right]);
         }
         if look == Look::Wrong {
@@ -207,7 +207,7 @@ impl Drawing<'_> {
             let wording = Wording::bold("f-danger halo s-ground", texts.last()).within(bar);
             let dx = (bar.right - bar.left) * self.width / 2000;
             let spots = [bar.bottom + 5 + ROW / 2, bar.top - ROW].map(|y| {
-                let [left, right] = Spot::beside(y, 0);
+                let [right, left] = Spot::beside(y, 0);
                 [Spot::centred(y), Spot { dx, ..left }, Spot { dx: -dx, ..right }]
             });
             self.label((Topic::Overflow, owner), bar.centre(), wording, spots.as_flattened());

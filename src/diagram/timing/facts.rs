@@ -167,34 +167,18 @@ impl Facts {
 
     /// The facts up to `now`. Later ones are dropped, and periods in progress are cut off at `now`.
     pub fn until(&self, now: Micros) -> Facts {
-        fn clipped<T: Copy>(all: &[T], now: Micros, span: fn(&mut T) -> &mut Span) -> Vec<T> {
-            let known = all.iter().copied().filter_map(|mut fact| {
-                let span = span(&mut fact);
-                span.to = span.to.min(now);
-                (span.from <= now).then_some(fact)
-            });
-            known.collect()
-        }
-        Facts {
-            holds: clipped(&self.holds, now, |hold| &mut hold.span),
-            highest_tokens: clipped(&self.highest_tokens, now, |hold| &mut hold.span),
-            failover: self.failover,
-            grants_in_flight: self
-                .grants_in_flight
-                .iter()
-                .filter(|one| one.span.to <= now)
-                .copied()
-                .collect(),
-            reaches: self.reaches.clone(),
-            beliefs: clipped(&self.beliefs, now, |belief| &mut belief.span),
-            stops: clipped(&self.stops, now, |stop| &mut stop.span),
-            accesses: self.accesses.iter().filter(|access| access.at <= now).copied().collect(),
-            values: clipped(&self.values, now, |value| &mut value.span),
-            incidents: self.incidents.iter().filter(|one| one.at <= now).copied().collect(),
-            markers: self.markers.iter().filter(|marker| marker.at <= now).cloned().collect(),
-            story: self.story.until(now),
-            end: self.end,
-        }
+        let mut known = self.clone();
+        known.holds.retain_mut(|hold| hold.span.cut_off(now));
+        known.highest_tokens.retain_mut(|hold| hold.span.cut_off(now));
+        known.grants_in_flight.retain(|grant| grant.span.to <= now);
+        known.beliefs.retain_mut(|belief| belief.span.cut_off(now));
+        known.stops.retain_mut(|stop| stop.span.cut_off(now));
+        known.accesses.retain(|access| access.at <= now);
+        known.values.retain_mut(|value| value.span.cut_off(now));
+        known.incidents.retain(|incident| incident.at <= now);
+        known.markers.retain(|marker| marker.at <= now);
+        known.story.cut_off(now);
+        known
     }
 
     /// When the last thing worth drawing happens. Heartbeats may go on for much longer.

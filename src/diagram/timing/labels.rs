@@ -110,10 +110,24 @@ impl Spot {
         Spot { anchor: Anchor::Middle, dx: 0, y }
     }
 
-    /// The spots to the left and right of something that extends `reach` pixels to each side.
+    /// The spot to the right of something that extends `reach` pixels to each side.
+    pub fn right(y: i32, reach: i32) -> Spot {
+        Spot { anchor: Anchor::Start, dx: reach + CLEARANCE, y }
+    }
+
+    /// The spot to its left.
+    pub fn left(y: i32, reach: i32) -> Spot {
+        Spot { anchor: Anchor::End, dx: -(reach + CLEARANCE), y }
+    }
+
+    /// Both of those spots, the right one first.
     pub fn beside(y: i32, reach: i32) -> [Spot; 2] {
-        let dx = reach + CLEARANCE;
-        [Spot { anchor: Anchor::End, dx: -dx, y }, Spot { anchor: Anchor::Start, dx, y }]
+        [Spot::right(y, reach), Spot::left(y, reach)]
+    }
+
+    /// The centred spot, and then those beside it.
+    pub fn around(y: i32, reach: i32) -> [Spot; 3] {
+        [Spot::centred(y), Spot::right(y, reach), Spot::left(y, reach)]
     }
 
     /// The upper end of a label's stem: below a text that covers it, and otherwise beside the text.

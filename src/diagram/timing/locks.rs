@@ -184,9 +184,7 @@ impl Drawing<'_> {
             IncidentKind::WouldExpire => Wording::plain("f-muted", texts),
             _ => Wording::bold("f-ink halo s-ground", texts),
         };
-        let y = top - ROW + ROW / 2;
-        let [left, right] = Spot::beside(y, -11);
-        self.label((Topic::EndOfLock, node), x, wording, &[Spot::centred(y), right, left]);
+        self.label((Topic::EndOfLock, node), x, wording, &Spot::around(top - ROW + ROW / 2, -11));
     }
 
     /// Draws a fault's symbol on its target's lane, with a label in one of the rows above the lanes.
@@ -213,12 +211,10 @@ impl Drawing<'_> {
 /// staircase that leads away from the nearer edge, so that no line crosses a label.
 fn marker_spots(x: Permille, rows: i32) -> Vec<Spot> {
     if rows == 1 {
-        let [left, right] = Spot::beside(ROW / 2, -11);
-        return vec![Spot::centred(ROW / 2), right, left];
+        return Spot::around(ROW / 2, -11).into();
     }
-    let row = |row| Spot::beside(row * ROW + ROW / 2, 0);
-    let down_right = (0..rows).map(|index| row(index)[1]);
-    let up_left = (0..rows).rev().map(|index| row(index)[0]);
+    let down_right = (0..rows).map(|row| Spot::right(row * ROW + ROW / 2, 0));
+    let up_left = (0..rows).rev().map(|row| Spot::left(row * ROW + ROW / 2, 0));
     if x < 600 { down_right.chain(up_left).collect() } else { up_left.chain(down_right).collect() }
 }
 

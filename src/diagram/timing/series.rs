@@ -180,17 +180,16 @@ fn label_group<'s>(
         let (set, Placed { spot, text }) = same[0];
         let sets = Vec::from_iter(same.iter().map(|(set, _)| set.class)).join(" ");
         let (text, weight) = (&label.texts[text], if label.is_bold { " strong" } else { "" });
-        if let Some(foot) = label.stem {
-            let stem = Element::new("line").with("class", "s-ink").with("stroke-width", 2);
-            let stem = stem.with("y1", spot.stem_top()).with("y2", foot);
-            let name = words(text, spot, set.size, &format!("{}{weight}", label.class));
-            return tag("g", &sets, [stem, name]);
-        }
-        if label.id.topic == Topic::Token {
-            let number = words(text, spot, set.size, &format!("{}{weight}", label.class));
-            return tag("g", &sets, [badge(text, spot, set.size), number]);
-        }
-        words(text, spot, set.size, &format!("{}{weight} {sets}", label.class))
+        let class = format!("{}{weight}", label.class);
+        let behind = match label.stem {
+            Some(foot) => {
+                let stem = Element::new("line").with("class", "s-ink").with("stroke-width", 2);
+                stem.with("y1", spot.stem_top()).with("y2", foot)
+            }
+            None if label.id.topic == Topic::Token => badge(text, spot, set.size),
+            None => return words(text, spot, set.size, &format!("{class} {sets}")),
+        };
+        tag("g", &sets, [behind, words(text, spot, set.size, &class)])
     });
     let group = pinned(label.x).holding(texts);
     let group = label.hue.into_iter().fold(group, |group, hue| group.with("class", hue));
@@ -265,10 +264,8 @@ impl Drawing<'_> {
         for at in (start.0.div_ceil(step)..end.0.div_ceil(step)).map(|index| Micros(index * step)) {
             let x = self.axis.position(at);
             self.add(Layer::Rails, line([x; 2], [y, y + 5], "s-muted"));
-            let y = y + 5 + ROW / 2;
-            let [left, right] = Spot::beside(y, -7);
             let wording = Wording::plain("f-muted", [narrate::span(at)]);
-            self.label((Topic::Tick, ProcId(0)), x, wording, &[Spot::centred(y), right, left]);
+            self.label((Topic::Tick, ProcId(0)), x, wording, &Spot::around(y + 5 + ROW / 2, -7));
         }
     }
 }

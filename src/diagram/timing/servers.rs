@@ -63,7 +63,7 @@ impl Drawing<'_> {
             }
         };
         let class = if grant.is_lost { "f-danger halo s-ground" } else { "f-hold halo s-ground" };
-        let [_, spot] = Spot::beside(y, if is_copy { 4 } else { -5 });
+        let spot = Spot::right(y, if is_copy { 4 } else { -5 });
         let wording = Wording::bold(class, texts).in_hue(grant.client);
         self.label((Topic::InFlight, grant.client), x, wording, &[spot]);
     }
@@ -90,7 +90,7 @@ impl Drawing<'_> {
         let texts =
             [format!("{name} reaches only servers {numbers}"), format!("{name} reaches {numbers}")];
         let y = lanes.last().map_or(0, |strip| strip.bottom) + 2 + ROW / 2;
-        let [left, right] = Spot::beside(y, -5);
+        let [right, left] = Spot::beside(y, -5);
         let wording = Wording::plain("f-hold halo s-ground", texts).in_hue(*client);
         self.label((Topic::Reach, *client), x, wording, &[if is_left { right } else { left }]);
     }

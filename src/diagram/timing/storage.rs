@@ -125,7 +125,7 @@ impl Drawing<'_> {
             self.label((Topic::Token, access.client), x, wording, &spots);
         }
         let spots = Vec::from_iter(rows.into_iter().flat_map(|y| {
-            let [left, right] = Spot::beside(y, 0);
+            let [right, left] = Spot::beside(y, 0);
             // A read usually comes just before a write, so prefer the left for it and the right for
             // others.
             if access.kind == AccessKind::Read { [left, right] } else { [right, left] }
@@ -211,10 +211,7 @@ impl Drawing<'_> {
             None => vec!["rejected".into()],
         };
         // The second height clears the heads of neighbouring arrows.
-        let spots = [y, y - REJECTION_RADIUS].map(|y| {
-            let [left, right] = Spot::beside(y, REJECTION_RADIUS - 2);
-            [right, left]
-        });
+        let spots = [y, y - REJECTION_RADIUS].map(|y| Spot::beside(y, REJECTION_RADIUS - 2));
         let wording = Wording::bold("f-fenced halo s-ground", texts);
         self.label((Topic::Rejection, access.client), x, wording, spots.as_flattened());
     }

@@ -94,18 +94,12 @@ impl StoryFacts {
         facts
     }
 
-    /// The facts up to `now`. Later ones are dropped, and periods in progress are cut off at `now`.
-    pub fn until(&self, now: Micros) -> StoryFacts {
-        let mut known = self.clone();
-        let clip = |span: &mut Span| {
-            span.to = span.to.min(now);
-            span.from <= now
-        };
-        known.periods.retain_mut(|period| clip(&mut period.span));
-        known.countdowns.retain_mut(|countdown| clip(&mut countdown.span));
-        known.requests.retain(|request| request.at <= now);
-        known.notes.retain(|note| note.at <= now);
-        known
+    /// Drops the facts after `now`, and ends the periods in progress there.
+    pub fn cut_off(&mut self, now: Micros) {
+        self.periods.retain_mut(|period| period.span.cut_off(now));
+        self.countdowns.retain_mut(|countdown| countdown.span.cut_off(now));
+        self.requests.retain(|request| request.at <= now);
+        self.notes.retain(|note| note.at <= now);
     }
 
     pub fn add_lane(&mut self, name: &str, is_above: bool) -> Lane {

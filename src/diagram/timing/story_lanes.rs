@@ -2,7 +2,7 @@
 
 use lockscope_core::sim::{Micros, ProcId};
 
-use super::clients::rounded;
+use super::clients::{below, rounded};
 use super::coordinates::{Permille, Span};
 use super::drawing::{Drawing, Extent, Layer, Stroke, Wording, line, path};
 use super::labels::{Spot, Topic};
@@ -65,12 +65,11 @@ impl Drawing<'_> {
                 "f-hold halo s-ground",
                 [format!("{} left", rounded(deadline.since(span.to)))],
             );
-            let [_, right] = Spot::beside(middle, 0);
-            self.label(about, extent.right, wording.in_hue(client), &[right]);
+            self.label(about, extent.right, wording.in_hue(client), &[Spot::right(middle, 0)]);
         } else if before.is_none() {
             let wording =
                 Wording::plain("f-hold halo s-ground", [rounded(deadline.since(span.from))]);
-            let [_, right] = Spot::beside(strip.bottom - ROW / 2, 0);
+            let right = Spot::right(strip.bottom - ROW / 2, 0);
             self.label(about, extent.left, wording.in_hue(client), &[right]);
         }
     }
@@ -92,10 +91,7 @@ impl Drawing<'_> {
         };
         self.symbol(x, end, 4, vec![tag("g", self.hue(client), [head])]);
         if !texts.is_empty() {
-            let spots = [bar.top - CROSS_HEIGHT, super::clients::below(bar)].map(|y| {
-                let [left, right] = Spot::beside(y, 2);
-                [right, left]
-            });
+            let spots = [bar.top - CROSS_HEIGHT, below(bar)].map(|y| Spot::beside(y, 2));
             let wording = Wording::plain("f-hold halo s-ground", texts).in_hue(client);
             self.label((Topic::Request, client), x, wording, spots.as_flattened());
         }
@@ -108,10 +104,9 @@ impl Drawing<'_> {
         let guide = self.upright(x, [top, bottom], "s-muted", Stroke::Dotted);
         self.add(Layer::Guides, guide);
         let y = top - ROW + ROW / 2;
-        let [left, right] = Spot::beside(y, -5);
         let wording = Wording::bold("f-ink halo s-ground", texts);
         let spots =
-            if x < NEAR_THE_START { vec![right] } else { vec![Spot::centred(y), right, left] };
+            if x < NEAR_THE_START { vec![Spot::right(y, -5)] } else { Spot::around(y, -5).into() };
         self.label((Topic::EndOfLock, ProcId(u16::MAX)), x, wording, &spots);
     }
 

@@ -2,9 +2,9 @@
 
 use lockscope_core::judge::{Rejection, Testimony, TruthEnd};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, Micros, ProcId};
+use lockscope_core::sim::{EventId, Micros};
 use lockscope_narrate::facts::{Access, AccessKind, PassedCheck, RunFacts};
-use lockscope_narrate::{self as narrate, Tone};
+use lockscope_narrate::{self as narrate, Tone, short_name};
 
 use super::clients::in_hundredths;
 use super::lengths::Lengths;
@@ -88,7 +88,7 @@ impl Lengths {
         {
             return None;
         }
-        let [slow, next] = [lost, last].map(|write| name(run, write.client));
+        let [slow, next] = [lost, last].map(|write| short_name(run, write.client));
         let ending = hold.ended.and_then(|event| run.record.event(event).note());
         let is_released = matches!(ending, Some(Testimony::Free(_, TruthEnd::Released)));
         (hold.to <= read).then(|| {
@@ -112,7 +112,7 @@ impl Lengths {
 
     fn why_safe(&self, facts: &RunFacts) -> Option<String> {
         let (lock_ends, write) = self.lock_end_and_write(facts)?;
-        let name = name(facts.run, self.client);
+        let name = short_name(facts.run, self.client);
         (write.at < lock_ends)
             .then(|| format!("{name} still holds the lock when its write arrives."))
     }
@@ -123,7 +123,7 @@ impl Lengths {
         let (lock_ends, write) = self.lock_end_and_write(facts)?;
         let is_taken = facts.holds().any(|hold| (lock_ends..=write.at).contains(&hold.from));
         (lock_ends <= write.at && !is_taken).then(|| {
-            let name = name(facts.run, self.client);
+            let name = short_name(facts.run, self.client);
             format!("{name} has lost the lock, but its write arrives before anybody else gets it.")
         })
     }
@@ -138,7 +138,7 @@ fn verdict(run: &Run) -> String {
 
 fn why_lost(facts: &RunFacts) -> Option<String> {
     let [last, lost] = facts.lost_update().filter(|[last, lost]| last.client != lost.client)?;
-    let [writer, loser] = [last, lost].map(|write| name(facts.run, write.client));
+    let [writer, loser] = [last, lost].map(|write| short_name(facts.run, write.client));
     let [new, old] = [last.value?, lost.value?].map(|value| narrate::amount(facts.run, value));
     Some(if last.is_stale {
         format!("{writer}’s stale write arrives after {loser}’s, and replaces {old} with {new}.")
@@ -156,7 +156,8 @@ fn why_lucky(facts: &RunFacts) -> Option<String> {
     let run = facts.run;
     let stale =
         facts.accesses.iter().find(|write| write.is_stale && write.rejection().is_none())?;
-    let [writer, next] = [stale, facts.next_read(stale)?].map(|access| name(run, access.client));
+    let [writer, next] =
+        [stale, facts.next_read(stale)?].map(|access| short_name(run, access.client));
     let value = narrate::amount(run, stale.value?);
     let passes = match PassedCheck::of(run, stale.event) {
         Some(PassedCheck::Token(token)) => {
@@ -178,7 +179,7 @@ fn why_lucky(facts: &RunFacts) -> Option<String> {
 /// The title for the first rejection, and its reason.
 fn rejection(facts: &RunFacts) -> Option<(String, Option<String>)> {
     let (run, access) = (facts.run, facts.access(facts.first_rejection()?.0)?);
-    let client = name(run, access.client);
+    let client = short_name(run, access.client);
     let figure = |token| narrate::figure(run.names(), token);
     let reason = match (access.rejection()?, access.token) {
         (Rejection::Lower(highest), Some(token)) => Some(format!(
@@ -191,10 +192,6 @@ fn rejection(facts: &RunFacts) -> Option<(String, Option<String>)> {
     };
     let request = if access.kind == AccessKind::Write { "write" } else { "request" };
     Some((format!("The storage rejects {client}’s {request}."), reason))
-}
-
-fn name(run: &Run, client: ProcId) -> String {
-    narrate::short_name(run, client)
 }
 
 /// Formats a duration for a sentence: rounded to 10 ms, with a non-breaking space.
