@@ -1,9 +1,8 @@
-//! Places the labels of both pictures. A label must avoid boxes, and should avoid lines.
+//! Keeps track of the room for labels. A label must avoid boxes, and should avoid lines.
 //!
-//! `layout/labels.rs` and `story/labels.rs` say where their labels may stand, and at what cost.
+//! `layout/labels.rs` and `timing/labels.rs` say where their labels may stand, and at what cost.
 
-use crate::picture::{Anchor, Area, Point, Shape, Words};
-use crate::text_width::line_height;
+use crate::picture::{Area, Point};
 
 /// The height of a row of the index.
 const ROW: i32 = 64;
@@ -104,57 +103,6 @@ impl LabelSpace {
         }
         cost
     }
-
-    /// The free place that costs least, with its cost, if that is less than `limit`.
-    ///
-    /// `places` come with their own cost, cheapest first. `claim` is the box that a place needs, and
-    /// `penalty` adds to the cost of that box.
-    pub fn cheapest<P>(
-        &self,
-        places: impl Iterator<Item = (i32, P)>,
-        mut limit: i32,
-        claim: impl Fn(&P) -> Area,
-        penalty: impl Fn(&Area) -> i32,
-    ) -> Option<(i32, P)> {
-        let mut best = None;
-        for (least, place) in places {
-            if least >= limit {
-                break;
-            }
-            let area = claim(&place);
-            if self.is_free(&area) {
-                let cost = least + penalty(&area);
-                if cost < limit {
-                    (best, limit) = (Some((cost, place)), cost);
-                }
-            }
-        }
-        best
-    }
-}
-
-/// Sets lines from the top of an area. Each comes with whether it is bold.
-pub(crate) fn lines_in<'t>(
-    area: Area,
-    anchor: Anchor,
-    size: i32,
-    halo: bool,
-    lines: impl IntoIterator<Item = (&'t str, bool)>,
-) -> impl Iterator<Item = Shape> {
-    let x = match anchor {
-        Anchor::Start => area.left,
-        Anchor::Middle => (area.left + area.right) / 2,
-        Anchor::End => area.right,
-    };
-    (0..).zip(lines).map(move |(row, (text, strong))| {
-        let at = Point { x, y: area.top + size - 1 + row * line_height(size) };
-        Shape::Words(Words {
-            size,
-            strong,
-            halo,
-            ..Words::new(text.replace('\u{a0}', " "), at, anchor)
-        })
-    })
 }
 
 /// Whether a line from left to right meets a box.

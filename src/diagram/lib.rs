@@ -56,6 +56,7 @@ pub use picture::{
 };
 pub use scene::inbox::{email_name, is_inbox};
 pub use scene::message_words::{is_first_connect, message_words, server_command};
+pub use scene::messages::usual_travel;
 pub use scene::plain_words::plain_label;
 pub use story::{
     Exchange, Fold, FoldedRows, RowText, StoryLayout, StoryRows, StoryStop, StoryView,

@@ -68,14 +68,7 @@ impl Palette {
 
     /// The colour of a role.
     pub const fn of(&self, role: Role) -> u32 {
-        match role {
-            Role::Ink => self.roles[0],
-            Role::Muted => self.roles[1],
-            Role::Hold => self.roles[2],
-            Role::Stale => self.roles[3],
-            Role::Danger => self.roles[4],
-            Role::Fenced => self.roles[5],
-        }
+        self.roles[role as usize]
     }
 }
 

@@ -9,7 +9,7 @@ use lockscope_narrate as narrate;
 
 use super::layout::measures::{BARS, HEADER, name_font};
 use super::palette::Role;
-use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Shape, Style, Words};
+use super::picture::{Anchor, Area, Fate, Lane, Mark, Picture, Point, Shape, Words};
 use super::scene::names::lane_order;
 use super::text_width::{SIZE, fit, width as width_of};
 
@@ -80,20 +80,7 @@ fn lanes(run: &Run, width: i32) -> (Vec<Lane>, i32) {
         let header = Area { left, top: 8, right: (x + half).min(width - 2), bottom: HEADER - 8 };
         let (size, strong) = name_font(&header);
         let label = fit(&node.label, header.right - header.left - 6, size, strong);
-        let kind = node.kind;
-        let statuses = Vec::new();
-        let roles = Vec::new();
-        Lane {
-            node: proc,
-            folded: Vec::new(),
-            kind,
-            x,
-            header,
-            label,
-            grouped: false,
-            statuses,
-            roles,
-        }
+        Lane::new(proc, node.kind, x, header, label)
     });
     (lanes.collect(), width)
 }
@@ -115,7 +102,7 @@ impl PerspectiveBuilder<'_> {
     }
 
     fn words(&mut self, index: usize, role: Role, text: String, at: Point, anchor: Anchor) {
-        let words = Words { text, at, anchor, size: SIZE, strong: false, mono: false, halo: true };
+        let words = Words { halo: true, ..Words::new(text, at, anchor) };
         self.push(index, role, Shape::Words(words));
     }
 
@@ -149,8 +136,7 @@ impl PerspectiveBuilder<'_> {
         let there = self.lanes.iter().find(|l| l.node == peer).map_or(self.width, |l| l.x);
         let side = (there - self.own).signum();
         // Stop at the edge of the shaded lane. The node sees nothing beyond it.
-        let edge = there - side * 14;
-        let (here, fog) = (self.own, edge);
+        let (here, fog) = (self.own, there - side * 14);
         let track = if sends {
             vec![Point { x: here, y: self.y }, Point { x: fog, y: self.y + SLANT }]
         } else {
@@ -160,7 +146,8 @@ impl PerspectiveBuilder<'_> {
         let middle = Point { x: (here + fog) / 2, y: self.y + if sends { 0 } else { -SLANT } };
         let (fate, arrives) =
             if sends { (Fate::Open, None) } else { (Fate::Arrives, Some(Micros::ZERO)) };
-        let (id, sent, soft) = (msg_number(index), Micros::ZERO, false);
+        // A message is numbered by its observation, as an event is.
+        let (id, sent, soft) = (MsgId(index as u32), Micros::ZERO, false);
         self.push(index, Role::Ink, Shape::Message { id, track, sent, arrives, fate, soft });
         self.words(index, Role::Ink, text, Point { y: middle.y - 1, ..middle }, Anchor::Middle);
     }
@@ -220,23 +207,14 @@ impl PerspectiveBuilder<'_> {
         }
         self.marks.extend(marks);
         Picture {
-            durations: Vec::new(),
-            style: Style::Full,
             width: self.width,
             room: self.width,
             height: bottom,
             header_height: HEADER,
 
             lanes: self.lanes,
-            groups: Vec::new(),
             marks: self.marks,
-            shared: Vec::new(),
-            knots: Vec::new(),
+            ..Picture::default()
         }
     }
-}
-
-/// Numbers a message by the index of its observation.
-fn msg_number(index: usize) -> MsgId {
-    MsgId(index as u32)
 }

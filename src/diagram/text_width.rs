@@ -74,15 +74,10 @@ pub(super) fn fit(text: &str, most: i32, size: i32, strong: bool) -> String {
 }
 
 /// Breaks text at spaces into lines of at most this width, where its words allow that.
-/// A word that `clings` never begins a line.
-pub(super) fn wrapped(
-    text: &str,
-    most: i32,
-    size: i32,
-    strong: bool,
-    clings: fn(&str) -> bool,
-) -> Vec<String> {
-    let measure = |text: &str| width(text, size, strong, false);
+pub(super) fn wrapped(text: &str, most: i32, strong: bool) -> Vec<String> {
+    let measure = |text: &str| width(text, SIZE, strong, false);
+    // Units and symbols never begin a line. A digit may, or `emails = 1` would find no room.
+    let clings = |word: &str| word.len() <= 2 && !word.starts_with(|c: char| c.is_ascii_digit());
     let mut lines = Vec::new();
     for paragraph in text.lines() {
         if measure(paragraph) <= most {

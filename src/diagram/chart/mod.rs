@@ -7,10 +7,12 @@ use lockscope_sweep::{Figure, ONE, Results, Summary, Unit};
 use scale::Scale;
 
 use super::hue::HUES;
-use super::paint::primitives::{Dash, Element, Fill, Ink, Pen, Primitive, filled};
+use super::paint::primitives::{
+    Dash, Element, Fill, Ink, Pen, Primitive, filled, level, pen, upright,
+};
 use super::paint::svg::still_svg;
 use super::palette::Role;
-use super::picture::{Anchor, Area, Point};
+use super::picture::{Anchor, Area, Point, Words};
 
 const TEXT: i32 = 12;
 const ROW: i32 = 14;
@@ -130,11 +132,7 @@ impl Chart<'_> {
     }
 
     fn across(&self, y: i32, pen: Pen) -> Primitive {
-        Primitive::Line {
-            from: Point { x: self.plot.left, y },
-            to: Point { x: self.plot.right, y },
-            pen,
-        }
+        level(self.plot.left, self.plot.right, y, pen)
     }
 
     fn axes(&self, is_logarithmic: bool) -> Vec<Primitive> {
@@ -252,11 +250,7 @@ impl Chart<'_> {
     fn pin(&self, pin: usize) -> Vec<Primitive> {
         let Area { left, top, right, bottom } = self.plot;
         let (x, stroke) = (self.x(self.results.axis.values[pin]), pen(Role::Hold, 20, Dash::Solid));
-        let mut marks = vec![Primitive::Line {
-            from: Point { x, y: top - 4 },
-            to: Point { x, y: bottom + 4 },
-            pen: stroke,
-        }];
+        let mut marks = vec![upright(x, top - 4, bottom + 4, stroke)];
         if let [line] = self.lines[..]
             && let Some(Summary { mean, .. }) = self.results.summary(pin, line, self.figure)
         {
@@ -275,26 +269,14 @@ impl Chart<'_> {
     }
 }
 
-fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {
-    Pen { ink: Ink::Role(role), tenths, dash }
-}
-
 fn text(at: Point, text: String, anchor: Anchor, role: Role) -> Primitive {
-    Primitive::Text {
-        at,
-        text,
-        anchor,
-        size: TEXT,
-        strong: false,
-        mono: false,
-        ink: Ink::Role(role),
-        halo: true,
-    }
+    let words = Words { size: TEXT, halo: true, ..Words::new(text, at, anchor) };
+    Primitive::Text { words, ink: Ink::Role(role) }
 }
 
 fn strong(mut mark: Primitive) -> Primitive {
-    if let Primitive::Text { size, strong, .. } = &mut mark {
-        (*size, *strong) = (TEXT + 1, true);
+    if let Primitive::Text { words, .. } = &mut mark {
+        (words.size, words.strong) = (TEXT + 1, true);
     }
     mark
 }

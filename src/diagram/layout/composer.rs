@@ -60,7 +60,6 @@ impl<'r> Composer<'r> {
 
             lanes,
             groups,
-            marks: Vec::new(),
             shared: scene.shared(),
             knots,
             ..Picture::default()

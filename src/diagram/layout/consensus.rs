@@ -5,7 +5,7 @@ use lockscope_core::sim::Micros;
 use lockscope_narrate as narrate;
 
 use super::composer::Composer;
-use super::labels::{LabelText, Placement, TextLine, blocks};
+use super::labels::{LabelSlots, Placement, blocks};
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape};
 use crate::scene::crowd::BURST;
@@ -34,14 +34,10 @@ impl Composer<'_> {
             }
             let [yes, of] = decision.have;
             let y = self.y(decision.at);
-            let text = LabelText::Blocks(vec![vec![TextLine {
-                text: format!("{yes} of {of}"),
-                strong: true,
-            }]]);
+            let text = blocks(&[vec![format!("{yes} of {of}")]], true);
             let slots = self.right_of_servers(&text, y);
-            let (event, from, role) = (decision.event, decision.at, Role::Ink);
             let placement = Placement { priority: 6, y, needed: false };
-            self.label(event, role, from, text, slots, placement);
+            self.label(decision.event, Role::Ink, decision.at, text, slots, placement);
         }
     }
 
@@ -68,10 +64,9 @@ impl Composer<'_> {
                 vec![format!("{who}:"), format!("silent {lasts}"), format!("+ {over}")],
             ];
             let text = blocks(&words, false);
-            let slots = self.beside_servers(&text, (due + bottom) / 2);
-            let (event, from, role, y) = (lapse.event, lapse.at, Role::Muted, due);
-            let placement = Placement { priority: 5, y, needed: false };
-            self.label(event, role, from, text, slots, placement);
+            let slots = LabelSlots::Given(self.beside_servers(&text, (due + bottom) / 2));
+            let placement = Placement { priority: 5, y: due, needed: false };
+            self.label(lapse.event, Role::Muted, lapse.at, text, slots, placement);
         }
     }
 }

@@ -49,31 +49,27 @@ impl Composer<'_> {
             let at = Point { x, y: end };
             self.push(event, Role::Ink, cut.until, None, Shape::Heal { at });
         }
-        let (text, needed) = match member {
-            Some(_) if both => match self.cut_apart(cut) {
-                Some(text) => (text, true),
-                None => return,
-            },
-            Some(member) => match self.cut_off(cut, member) {
-                Some(text) => (text, true),
-                None => return,
-            },
-            None if !taken => return,
+        let text = match member {
+            Some(_) if both => self.cut_apart(cut),
+            Some(member) => self.cut_off(cut, member),
+            None if !taken => None,
             None => {
                 let arrow = if cut.both { "–" } else { "→" };
                 let (from, to) = (short_name(self.run, cut.from), short_name(self.run, cut.to));
                 let way = format!("{from}{arrow}{to}");
                 let forms =
                     [vec![format!("{way} cut")], vec![way, "cut".into()], vec!["cut".into()]];
-                (blocks(&forms, false), true)
+                Some(blocks(&forms, false))
             }
         };
-        let slots =
-            LabelSlots::Beside { at: Point { x, y: top + 6 }, right: 10, left: 10, down: bottom };
-        let slots = if member.is_some() { self.beside_servers(&text, top + 6) } else { slots };
-        let (event, role, from) = (cut.event, Role::Ink, cut.at);
-        let placement = Placement { priority: 5, y: top, needed };
-        self.label(event, role, from, text, slots, placement);
+        let Some(text) = text else { return };
+        let at = Point { x, y: top + 6 };
+        let slots = match member {
+            Some(_) => LabelSlots::Given(self.beside_servers(&text, at.y)),
+            None => LabelSlots::Beside { at, right: 10, left: 10, down: bottom },
+        };
+        let placement = Placement { priority: 5, y: top, needed: true };
+        self.label(cut.event, Role::Ink, cut.at, text, slots, placement);
     }
 
     /// One label for all simultaneous cuts between servers: `A cut from B, C`.

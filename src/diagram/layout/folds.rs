@@ -59,10 +59,8 @@ impl Composer<'_> {
                 }
             }
         }
-        let (event, role, y) = (fold.event, Role::Muted, self.y(fold.from));
-        let slots = LabelSlots::Given(slots);
-        let placement = Placement { priority: 1, y, needed: true };
-        self.label(event, role, at, text, slots, placement);
+        let placement = Placement { priority: 1, y: self.y(fold.from), needed: true };
+        self.label(fold.event, Role::Muted, at, text, LabelSlots::Given(slots), placement);
     }
 }
 

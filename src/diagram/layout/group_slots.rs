@@ -25,19 +25,15 @@ impl Composer<'_> {
 
     /// Slots to the right of the servers only.
     pub(super) fn right_of_servers(&self, text: &LabelText, y: i32) -> LabelSlots {
-        match self.beside_servers(text, y) {
-            LabelSlots::Given(slots) => {
-                let right = slots.into_iter().filter(|slot| slot.anchor == Anchor::Start);
-                LabelSlots::Given(right.collect())
-            }
-            other => other,
-        }
+        let mut slots = self.beside_servers(text, y);
+        slots.retain(|slot| slot.anchor == Anchor::Start);
+        LabelSlots::Given(slots)
     }
 
     /// Slots that prefer the right of the servers, even further down. Readers expect these labels
     /// in one column.
     pub(super) fn in_column(&self, text: &LabelText, y: i32) -> LabelSlots {
-        let mut slots = self.beside_servers(text, y).given();
+        let mut slots = self.beside_servers(text, y);
         if !self.scene.crowd {
             let right = slots.iter().find(|slot| slot.anchor == Anchor::Start).copied();
             let lower = right.into_iter().flat_map(|slot| {
@@ -52,7 +48,7 @@ impl Composer<'_> {
     }
 
     /// Slots to the right of a lane group, then to its left.
-    pub(super) fn beside_servers(&self, text: &LabelText, y: i32) -> LabelSlots {
+    pub(super) fn beside_servers(&self, text: &LabelText, y: i32) -> Vec<LabelSlot> {
         let servers = |lane: &&Lane| lane.kind == NodeKind::Service;
         let grouped = || self.picture.lanes.iter().filter(servers);
         let first = grouped().next().map_or(0, |lane| lane.x - self.reach(lane.node) - 8);
@@ -71,6 +67,6 @@ impl Composer<'_> {
         if self.tight {
             slots.extend(self.among(text, y, first));
         }
-        LabelSlots::Given(slots)
+        slots
     }
 }

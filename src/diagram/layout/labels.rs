@@ -3,9 +3,9 @@
 use lockscope_core::judge::Ballot;
 use lockscope_core::sim::{EventId, Micros, sort_by_key};
 
-use crate::label_placer::{CROSSING, LabelSpace, height, lines_in};
+use crate::label_placer::{CROSSING, LabelSpace, height};
 use crate::palette::Role;
-use crate::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, seats_width};
+use crate::picture::{Anchor, Area, Mark, Point, SEAT, Shape, TICK, Words, seats_width};
 use crate::text_width::{FIGURES, LINE, SIZE, width, wrapped};
 
 /// The height of a token's plate.
@@ -62,16 +62,6 @@ pub(super) enum LabelSlots {
     Upon { track: Vec<Point>, stretches: Vec<(i32, i32)> },
 }
 
-impl LabelSlots {
-    /// The explicit slots. Empty for the other variants.
-    pub fn given(self) -> Vec<LabelSlot> {
-        match self {
-            LabelSlots::Given(slots) => slots,
-            _ => Vec::new(),
-        }
-    }
-}
-
 /// A request to place a label.
 #[derive(Clone, Debug)]
 pub(super) struct LabelRequest {
@@ -112,11 +102,8 @@ impl LabelText {
     pub fn or_wrapped(self, most: i32) -> LabelText {
         match self {
             LabelText::Blocks(mut forms) if forms.len() < FORMS => {
-                // Units and symbols cling. A digit does not, or `emails = 1` would find no room.
-                let clings =
-                    |word: &str| word.len() <= 2 && !word.starts_with(|c: char| c.is_ascii_digit());
                 let wrap = |&TextLine { ref text, strong }: &TextLine| {
-                    wrapped(text, most, SIZE, strong, clings)
+                    wrapped(text, most, strong)
                         .into_iter()
                         .map(move |text| TextLine { text, strong })
                 };
@@ -306,10 +293,7 @@ pub(super) fn place_labels(
 }
 
 fn choose(request: &LabelRequest, space: &LabelSpace) -> Option<LabelSlot> {
-    let best = |slots: &mut dyn Iterator<Item = LabelSlot>| {
-        let penalty = |claim: &Area| space.crossings(claim);
-        Some(space.cheapest((0..).zip(slots), i32::MAX, LabelSlot::claim, penalty)?.1)
-    };
+    let best = |slots: &mut dyn Iterator<Item = LabelSlot>| cheapest(slots, space);
     let size = |block| (block < request.text.forms()).then(|| request.text.size(block));
     let first = request.text.size(0);
     match &request.slots {
@@ -325,13 +309,28 @@ fn choose(request: &LabelRequest, space: &LabelSpace) -> Option<LabelSlot> {
     }
 }
 
+/// The free slot that costs least. A slot costs its rank, and the lines that cross it.
+fn cheapest(slots: &mut dyn Iterator<Item = LabelSlot>, space: &LabelSpace) -> Option<LabelSlot> {
+    let (mut best, mut least) = (None, i32::MAX);
+    for (rank, slot) in (0..).zip(slots) {
+        if rank >= least {
+            break;
+        }
+        let claim = slot.claim();
+        if space.is_free(&claim) {
+            let cost = rank + space.crossings(&claim);
+            if cost < least {
+                (best, least) = (Some(slot), cost);
+            }
+        }
+    }
+    best
+}
+
 fn draw(request: &LabelRequest, slot: &LabelSlot, role: Role, halo: bool, marks: &mut Vec<Mark>) {
     let mut area = slot.area;
     let middle = (area.left + area.right) / 2;
-    let mut push = |shape: Shape| {
-        let (event, from) = (request.event, request.from);
-        marks.push(Mark::new(event, role, from, None, shape));
-    };
+    let mut push = |shape| marks.push(Mark::new(request.event, role, request.from, None, shape));
     match &request.text {
         LabelText::Plate(text) => {
             let at = Point { x: middle, y: (area.top + area.bottom) / 2 };
@@ -350,8 +349,16 @@ fn draw(request: &LabelRequest, slot: &LabelSlot, role: Role, halo: bool, marks:
         }
         LabelText::Blocks(_) => {}
     }
-    let lines = request.text.lines(slot.block).iter().map(|line| (&*line.text, line.strong));
-    lines_in(area, slot.anchor, SIZE, halo, lines).for_each(push);
+    let x = match slot.anchor {
+        Anchor::Start => area.left,
+        Anchor::Middle => middle,
+        Anchor::End => area.right,
+    };
+    for (row, line) in (0..).zip(request.text.lines(slot.block)) {
+        let at = Point { x, y: area.top + SIZE - 1 + row * LINE };
+        let words = Words::new(line.text.replace('\u{a0}', " "), at, slot.anchor);
+        push(Shape::Words(Words { strong: line.strong, halo, ..words }));
+    }
 }
 
 /// The width of a ballot's boxes, and the vertical offset of the text. The third form omits the

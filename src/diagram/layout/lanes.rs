@@ -184,17 +184,11 @@ pub(super) fn lanes(
         };
         let own = scene.role_changes.iter().filter(|change| change.node == proc);
         let roles = own.map(|change| (change.at, change.role)).collect();
-        let kind = node.kind;
         lanes.push(Lane {
-            node: proc,
-            folded: Vec::new(),
-            kind,
-            x,
-            header,
-            label,
             grouped,
             statuses,
             roles,
+            ..Lane::new(proc, node.kind, x, header, label)
         });
     }
     let of = |kind: NodeKind, label: String, statuses| group_header(&lanes, kind, label, statuses);

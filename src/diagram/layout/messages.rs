@@ -87,11 +87,9 @@ impl Composer<'_> {
 
     /// Requests a label beside a point between lanes.
     fn remark(&mut self, event: EventId, from: Micros, at: Point, words: &str, priority: u8) {
-        let text = single(words);
         let slots = LabelSlots::Beside { at, right: 12, left: 12, down: 0 };
-        let (role, y) = (Role::Muted, at.y);
-        let placement = Placement { priority, y, needed: true };
-        self.label(event, role, from, text, slots, placement);
+        let placement = Placement { priority, y: at.y, needed: true };
+        self.label(event, Role::Muted, from, single(words), slots, placement);
     }
 
     /// The gaps between lanes that a track crosses, ordered from sender to receiver.
@@ -161,9 +159,8 @@ impl Composer<'_> {
             let text = blocks(&forms, false);
             let stretches = self.stretches(track);
             let slots = LabelSlots::Along { track: track.to_vec(), stretches };
-            let (role, priority) = (Role::Muted, 6);
-            let placement = Placement { priority, y, needed: false };
-            self.label(event, role, from, text, slots, placement);
+            let placement = Placement { priority: 6, y, needed: false };
+            self.label(event, Role::Muted, from, text, slots, placement);
         }
         if fate != Fate::Arrives
             && !flight.hushed

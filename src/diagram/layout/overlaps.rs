@@ -67,8 +67,7 @@ impl Composer<'_> {
             }
         }
         // Show the duration only after the overlap ends.
-        let (role, y, slots) = (Role::Ink, band.top, LabelSlots::Given(slots));
-        let placement = Placement { priority: 2, y, needed: true };
-        self.label(event, role, to, text, slots, placement);
+        let placement = Placement { priority: 2, y: band.top, needed: true };
+        self.label(event, Role::Ink, to, text, LabelSlots::Given(slots), placement);
     }
 }

@@ -8,7 +8,7 @@ use lockscope_narrate::short_name;
 use super::composer::Composer;
 use super::labels::{LabelText, Placement, TextLine};
 use crate::palette::Role;
-use crate::picture::{Lane, Point, SEAT, Shape, seat_width};
+use crate::picture::{Point, SEAT, Shape, seat_width};
 use crate::scene::crowd::BURST;
 
 /// The number of queue entries to draw. The rest appear as a count.
@@ -68,9 +68,7 @@ impl Composer<'_> {
 
     /// The number of queue entries that fit beside the servers.
     fn entries_that_fit(&self) -> usize {
-        let names = self.run.names();
-        let served = |lane: &&Lane| names.node(lane.node).kind == NodeKind::Service;
-        let last = self.picture.lanes.iter().rfind(served);
+        let last = self.picture.lanes.iter().rfind(|lane| lane.kind == NodeKind::Service);
         let next = last.and_then(|l| self.picture.lanes.get(self.position(l.node) + 1));
         let (Some(last), Some(next)) = (last, next) else { return DRAWN };
         // A queue may cross the next lifeline if labels may.
@@ -103,10 +101,8 @@ impl Composer<'_> {
             let text = LabelText::Seats(seats, all - shown);
             let y = self.y(state.at);
             let slots = self.in_column(&text, y + 18);
-            let (event, from, role, needed) =
-                (state.event, state.at, Role::Hold, !self.scene.crowd);
-            let placement = Placement { priority: 1, y, needed };
-            self.label(event, role, from, text, slots, placement);
+            let placement = Placement { priority: 1, y, needed: !self.scene.crowd };
+            self.label(state.event, Role::Hold, state.at, text, slots, placement);
         }
         let most = self.scene.woken.iter().map(|w| w.clients.len()).max();
         for woken in &self.scene.woken {
@@ -116,11 +112,9 @@ impl Composer<'_> {
             let text = LabelText::Blocks(vec![vec![first, second]]);
             let y = self.y(woken.at);
             let slots = self.in_column(&text, y + 24);
-            let (event, from, role) = (woken.event, woken.at, Role::Ink);
             // The count is optional if no change wakes more than one client.
-            let needed = most > Some(1);
-            let placement = Placement { priority: 2, y, needed };
-            self.label(event, role, from, text, slots, placement);
+            let placement = Placement { priority: 2, y, needed: most > Some(1) };
+            self.label(woken.event, Role::Ink, woken.at, text, slots, placement);
         }
     }
 }

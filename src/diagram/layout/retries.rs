@@ -27,10 +27,9 @@ impl Composer<'_> {
             let at = Point { x, y: (top + down) / 2 };
             let (left, text) = (self.reach(rest.node) + 2, self.wrap_if_tight(single(&words)));
             let slots = LabelSlots::Beside { at, right: 12, left, down };
-            let (event, role, from, priority) = (rest.event, Role::Muted, rest.to, 7);
             // The label is optional, because the line already shows the retry.
-            let placement = Placement { priority, y: top, needed: false };
-            self.label(event, role, from, text, slots, placement);
+            let placement = Placement { priority: 7, y: top, needed: false };
+            self.label(rest.event, Role::Muted, rest.to, text, slots, placement);
         }
     }
 }

@@ -69,7 +69,7 @@ impl Composer<'_> {
             let text = blocks(&words, sign.strong);
             let column = self.tight || !self.labels_cross_lanes();
             let text = if column { text.or_wrapped(SHORT_LINE) } else { text };
-            let slots = self.beside_servers(&text, at.y);
+            let slots = LabelSlots::Given(self.beside_servers(&text, at.y));
             return (text, slots);
         }
         let text = blocks(&sign.words, sign.strong).or_wrapped(SHORT_LINE);

@@ -124,22 +124,18 @@ impl LaneStatuses<'_> {
                     self.set(id, node, text);
                 }
             }
-            Testimony::Mark(op) | Testimony::Admit(op, ..) => {
-                if let Some(token) = op.token {
-                    self.saw(id, node, token);
-                }
+            Testimony::Mark(op) | Testimony::Admit(op, ..) if let Some(token) = op.token => {
+                self.saw(id, node, token);
             }
-            Testimony::Forward(op, Some(_)) if self.checks_in_front() => {
-                if let Some(token) = op.token {
-                    self.saw(id, node, token);
-                }
+            Testimony::Forward(op, Some(_))
+                if self.checks_in_front()
+                    && let Some(token) = op.token =>
+            {
+                self.saw(id, node, token);
             }
             Testimony::Hand(_, token, None) if self.checks() => self.saw(id, node, *token),
-            Testimony::Reject(_, _, why) | Testimony::Hand(_, _, Some(why)) => {
-                if let Some(token) = seen(*why) {
-                    self.saw(id, node, token);
-                }
-            }
+            Testimony::Reject(_, _, Rejection::Lower(seen))
+            | Testimony::Hand(_, _, Some(Rejection::Lower(seen))) => self.saw(id, node, *seen),
             _ => {}
         }
     }
@@ -225,14 +221,6 @@ impl LaneStatuses<'_> {
             [hold] => self.keeps(id, node, Some((hold.client, hold.token))),
             ref many => self.set(id, node, format!("{} holders", many.len())),
         }
-    }
-}
-
-/// The higher token that the resource has seen, if that caused the rejection.
-fn seen(why: Rejection) -> Option<Token> {
-    match why {
-        Rejection::Lower(seen) => Some(seen),
-        _ => None,
     }
 }
 

@@ -54,7 +54,7 @@ impl Composer<'_> {
             let left = x - BARS - ASIDE + 1;
             let (top, bottom) = (self.y(count.from), self.y(count.at));
             if top < bottom {
-                let shape = Shape::Stopwatch { left, right: left + 6, top, bottom };
+                let shape = Shape::Stopwatch { area: Area { left, right: left + 6, top, bottom } };
                 self.space.block(shape.bounds());
                 self.push(count.asked, Role::Ink, count.from, Some(count.at), shape);
             }
@@ -85,10 +85,8 @@ impl Composer<'_> {
             let beside = (y - high..y + 40).step_by(8);
             slots.extend(under.chain(beside.flat_map(|y| [(right, y), (left, y)])).map(slot));
         }
-        let (event, from, role) = (count.event, count.at, Role::Ink);
-        let (slots, priority) = (LabelSlots::Given(slots), 2);
-        let placement = Placement { priority, y, needed: true };
-        self.label(event, role, from, text, slots, placement);
+        let placement = Placement { priority: 2, y, needed: true };
+        self.label(count.event, Role::Ink, count.at, text, LabelSlots::Given(slots), placement);
     }
 }
 
@@ -98,20 +96,13 @@ fn count_text(count: &VoteCount) -> Vec<Vec<TextLine>> {
     let line = |text: String, strong| TextLine { text, strong };
     let first = || line(format!("{yes} of {of}"), true);
     let elapsed = narrate::span(count.elapsed);
-    match count.left.map(narrate::span) {
-        Some(left) => ["elapsed ", "took ", ""]
-            .map(|took| {
-                let valid = if took.is_empty() { "" } else { "valid " };
-                let took = line(format!("{took}{elapsed}"), false);
-                vec![first(), took, line(format!("{valid}{left}"), false)]
-            })
-            .to_vec(),
-        None if count.ballot.carried() => ["elapsed ", "took ", ""]
-            .map(|took| {
-                let late = line("too late".into(), true);
-                vec![first(), line(format!("{took}{elapsed}"), false), late]
-            })
-            .to_vec(),
-        None => vec![vec![first()]; 3],
-    }
+    let form = |(took, valid)| {
+        let took = line(format!("{took}{elapsed}"), false);
+        match count.left.map(narrate::span) {
+            Some(left) => vec![first(), took, line(format!("{valid}{left}"), false)],
+            None if count.ballot.carried() => vec![first(), took, line("too late".into(), true)],
+            None => vec![first()],
+        }
+    };
+    [("elapsed ", "valid "), ("took ", "valid "), ("", "")].map(form).into()
 }

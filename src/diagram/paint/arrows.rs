@@ -1,6 +1,6 @@
 //! Draws messages: single arrows, bundles and replication rounds.
 
-use super::primitives::{Dash, Fill, Primitive, pen, push_tenths, through, trace};
+use super::primitives::{Dash, Fill, Primitive, pen, push_tenths, stroked, through, trace};
 use crate::palette::Role;
 use crate::picture::{Fate, Point};
 
@@ -10,12 +10,8 @@ pub(super) fn message_arrow(track: &[Point], fate: Fate, soft: bool, role: Role)
     let width = if soft { 10 } else { 15 };
     let origin = Point::default();
     let points: Vec<(i32, i32)> = track.iter().map(|p| (p.x * 10, p.y * 10)).collect();
-    let line = Primitive::Path {
-        data: through(origin, &points, false),
-        pen: Some(pen(role, width, dash)),
-        fill: Fill::None,
-    };
-    let Some(&[from, to]) = track.windows(2).last().and_then(|w| w.first_chunk::<2>()) else {
+    let line = stroked(through(origin, &points, false), pen(role, width, dash));
+    let Some(&[from, to]) = track.last_chunk() else {
         return vec![line];
     };
     match fate {
@@ -95,5 +91,5 @@ fn cross(at: Point, side: i32, role: Role) -> Primitive {
     let bar = side * 80;
     let strokes = [[(-45, -45), (45, 45)], [(-45, 45), (45, -45)], [(bar, -60), (bar, 60)]];
     let data: String = strokes.iter().map(|s| through(at, s, false)).collect();
-    Primitive::Path { data, pen: Some(pen(role, 20, Dash::Solid)), fill: Fill::None }
+    stroked(data, pen(role, 20, Dash::Solid))
 }

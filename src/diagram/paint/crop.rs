@@ -8,7 +8,7 @@ use lockscope_narrate as narrate;
 
 use super::header::{header, heads};
 use super::primitives::{
-    Dash, Element, Fill, Ink, Pen, Primitive, filled, in_hue, level, pen, upright,
+    Dash, Element, Fill, Ink, Pen, Primitive, filled, in_hue, level, pen, stroked, text, upright,
 };
 use super::story::styled;
 use crate::hue::mark_hue;
@@ -92,14 +92,8 @@ pub fn still(run: &Run, picture: &Picture, still: &Still) -> Element {
     let line = cursors().map(|h| h.line(picture).element());
     let dots = growing.iter().filter_map(|m| dot(m, at?, y, lit(m)));
     let front = dots.chain(cursors().flat_map(Cursor::plate)).map(|p| p.element());
-    let high = names + bottom - top;
-    Element::new("svg")
-        .with("class", "still")
-        .with("role", "img")
-        .with("aria-label", still.name.clone().unwrap_or_else(|| name(run, picture, at)))
-        .with("viewBox", format!("0 0 {wide} {high}"))
-        .with("width", wide)
-        .with("height", high)
+    let name = still.name.clone().unwrap_or_else(|| name(run, picture, at));
+    frame(wide, names + bottom - top, &name)
         .holding([window(y).holding(past), window(bottom).holding(line.chain(signs).chain(front))])
         .holding(heads(picture, Some(at.unwrap_or(run.end))))
 }
@@ -163,6 +157,12 @@ pub fn blank(picture: &Picture, high: i32, name: &str) -> Element {
     let lanes =
         picture.lanes.iter().map(|l| upright(l.x, top, high, pen(Role::Ink, 15, Dash::Solid)));
     let axis = upright(20, top, high, pen(Role::Muted, 10, Dash::Dashed));
+    let drawn = lanes.chain([axis]).chain(header(picture, None));
+    frame(wide, high, name).holding(drawn.map(|p| p.element()))
+}
+
+/// The outermost element of a still picture.
+fn frame(wide: i32, high: i32, name: &str) -> Element {
     Element::new("svg")
         .with("class", "still")
         .with("role", "img")
@@ -170,7 +170,6 @@ pub fn blank(picture: &Picture, high: i32, name: &str) -> Element {
         .with("viewBox", format!("0 0 {wide} {high}"))
         .with("width", wide)
         .with("height", high)
-        .holding(lanes.chain([axis]).chain(header(picture, None)).map(|p| p.element()))
 }
 
 /// Whether a mark is clipped at the playhead. A message that has arrived is not.
@@ -212,17 +211,9 @@ impl Cursor {
     }
 
     fn plate(&self) -> [Primitive; 2] {
-        let figures = Primitive::Text {
-            at: Point { x: self.plate.right / 2, y: self.y + 4 },
-            text: self.words.clone(),
-            anchor: Anchor::Middle,
-            size: SIZE,
-            strong: true,
-            mono: false,
-            ink: Ink::Ground,
-            halo: false,
-        };
-        [filled(&self.plate, None, Fill::Solid(Role::Ink), 4), figures]
+        let at = Point { x: self.plate.right / 2, y: self.y + 4 };
+        let figures = Words { strong: true, ..Words::new(self.words.clone(), at, Anchor::Middle) };
+        [filled(&self.plate, None, Fill::Solid(Role::Ink), 4), text(&figures, Ink::Ground)]
     }
 }
 
@@ -260,11 +251,7 @@ fn beneath(arrow: &[Primitive]) -> Vec<Primitive> {
     let Some(Primitive::Path { data, pen: Some(stroke), .. }) = arrow.first() else {
         return Vec::new();
     };
-    let along = |ink: Ink, tenths: i32| Primitive::Path {
-        data: data.clone(),
-        pen: Some(Pen { ink, tenths, ..*stroke }),
-        fill: Fill::None,
-    };
+    let along = |ink, tenths| stroked(data.clone(), Pen { ink, tenths, ..*stroke });
     vec![along(Ink::Role(Role::Ink), 90), along(Ink::Ground, 55)]
 }
 

@@ -152,10 +152,9 @@ fn name_box(
 /// Draws a group header: the group's name above the short name of each lane.
 fn group_header(picture: &Picture, group: &GroupHeader, at: Option<Micros>) -> Vec<Primitive> {
     let hairline = Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid };
-    let line = |x: i32, y: i32, words: &str, strong: bool| {
-        let (text, at) = (words.to_string(), Point { x, y });
-        let (anchor, size, mono, halo) = (Anchor::Middle, SIZE, false, false);
-        Words { text, at, anchor, size, strong, mono, halo }
+    let line = |x: i32, y: i32, words: &str, strong: bool| Words {
+        strong,
+        ..Words::new(words.into(), Point { x, y }, Anchor::Middle)
     };
     let area = &group.area;
     let mut name = line((area.left + area.right) / 2, area.top + 18, &group.label, true);

@@ -3,7 +3,7 @@
 use lockscope_core::judge::Ballot;
 use lockscope_core::sim::Halt;
 
-use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, tenths, through};
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, stroked, tenths, through};
 use crate::palette::Role;
 use crate::picture::{Area, Point, Shape, TICK};
 
@@ -73,14 +73,11 @@ fn shaped(at: Point, points: &[(i32, i32)], pen: Option<Pen>, fill: Fill) -> Pri
 }
 
 fn stroke(at: Point, lines: &[&[(i32, i32)]], pen: Pen) -> Primitive {
-    let data: String = lines.iter().map(|line| through(at, line, false)).collect();
-    Primitive::Path { data, pen: Some(pen), fill: Fill::None }
+    stroked(lines.iter().map(|line| through(at, line, false)).collect(), pen)
 }
 
 fn square(at: Point, half: i32, pen: Option<Pen>, fill: Fill) -> Primitive {
-    let area =
-        Area { left: at.x - half, top: at.y - half, right: at.x + half, bottom: at.y + half };
-    filled(&area, pen, fill, 1)
+    filled(&Area::around(at, half), pen, fill, 1)
 }
 
 fn tick(at: Point, ink: Ink) -> Primitive {
@@ -169,7 +166,7 @@ fn stopped(how: Halt, at: Point, role: Role) -> Vec<Primitive> {
 
 /// The eye icons of watches, open or shut.
 pub(super) fn eyes(ends: &[[Point; 2]], open: bool, role: Role) -> Vec<Primitive> {
-    let line = Some(pen(role, 14, Dash::Solid));
+    let line = pen(role, 14, Dash::Solid);
     let (mut lids, mut lashes, mut pupils) = (String::new(), String::new(), String::new());
     for [at, _] in ends {
         let (x, y) = (at.x * 10, at.y * 10);
@@ -189,14 +186,13 @@ pub(super) fn eyes(ends: &[[Point; 2]], open: bool, role: Role) -> Vec<Primitive
     }
     if open {
         return vec![
-            Primitive::Path { data: lids, pen: line, fill: Fill::Ground },
+            Primitive::Path { data: lids, pen: Some(line), fill: Fill::Ground },
             Primitive::Path { data: pupils, pen: None, fill: Fill::Solid(role) },
         ];
     }
     // Clear the background so that other lines do not look like part of the icon.
     let ground = Pen { ink: Ink::Ground, tenths: 45, dash: Dash::Solid };
-    let clear = Primitive::Path { data: lids.clone(), pen: Some(ground), fill: Fill::None };
-    vec![clear, Primitive::Path { data: lids + &lashes, pen: line, fill: Fill::None }]
+    vec![stroked(lids.clone(), ground), stroked(lids + &lashes, line)]
 }
 
 /// Three quarters of a circle that end in an arrow.
@@ -206,7 +202,7 @@ fn restart(at: Point, role: Role) -> Vec<Primitive> {
         format!("M{} {}A5 5 0 1 1 {} {}", tenths(x + 50), tenths(y), tenths(x), tenths(y - 50));
     vec![
         disc(at, 90, pen(role, 15, Dash::Solid)),
-        Primitive::Path { data: arc, pen: Some(pen(role, 20, Dash::Solid)), fill: Fill::None },
+        stroked(arc, pen(role, 20, Dash::Solid)),
         shaped(at, &[(-5, -85), (40, -50), (-5, -15)], None, Fill::Solid(role)),
     ]
 }

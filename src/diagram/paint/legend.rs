@@ -229,10 +229,7 @@ impl Swatch {
                 let seats = vec![(String::new(), true), (String::new(), false)];
                 paths(&Shape::Seats { at: Point { y: at.y - 3, ..at }, seats, more: 0 }, Role::Hold)
             }
-            Swatch::Stopwatch => {
-                let (left, right, top, bottom) = (slim.left, slim.right, slim.top, slim.bottom);
-                paths(&Shape::Stopwatch { left, right, top, bottom }, Role::Ink)
-            }
+            Swatch::Stopwatch => paths(&Shape::Stopwatch { area: slim }, Role::Ink),
             Swatch::Valid(role) => paths(&Shape::Valid { area: slim }, role),
             Swatch::Sign(shape, role) => paths(&shape(Point { x: at.x + 14, y: at.y + 6 }), role),
             Swatch::Vote(shape) => styled(

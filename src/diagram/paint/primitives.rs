@@ -67,17 +67,8 @@ pub enum Primitive {
     Rect { at: Point, width: i32, height: i32, round: i32, pen: Option<Pen>, fill: Fill },
     /// A circle; its radius in tenths of a pixel.
     Circle { at: Point, tenths: i32, pen: Option<Pen>, fill: Fill },
-    /// A line of text on its baseline; `ink` colours it, `halo` clears a rim around its letters.
-    Text {
-        at: Point,
-        text: String,
-        anchor: Anchor,
-        size: i32,
-        strong: bool,
-        mono: bool,
-        ink: Ink,
-        halo: bool,
-    },
+    /// A line of text in a colour.
+    Text { words: Words, ink: Ink },
 }
 
 /// An SVG or HTML element. Both DOM nodes and exported files are built from it.
@@ -115,21 +106,12 @@ impl Element {
 }
 
 impl Ink {
-    /// The class of a line in this colour.
-    fn line(self) -> String {
+    /// The word for this colour in a class.
+    fn word(self) -> &'static str {
         match self {
-            Ink::Role(role) => format!("s-{}", role.word()),
-            Ink::Ground => "s-ground".into(),
-            Ink::Hairline => "s-hairline".into(),
-        }
-    }
-
-    /// The class of an area or of letters in this colour.
-    fn area(self) -> String {
-        match self {
-            Ink::Role(role) => format!("f-{}", role.word()),
-            Ink::Ground => "f-ground".into(),
-            Ink::Hairline => "f-hairline".into(),
+            Ink::Role(role) => role.word(),
+            Ink::Ground => "ground",
+            Ink::Hairline => "hairline",
         }
     }
 }
@@ -161,8 +143,9 @@ impl Primitive {
                     .with("cy", at.y)
                     .with("r", tenths(*radius))
             }
-            Primitive::Text { at, text, anchor, size, strong, mono, ink, halo } => {
-                let mut class = ink.area();
+            Primitive::Text { words, ink } => {
+                let Words { at, text, anchor, size, strong, mono, halo } = words;
+                let mut class = ["f-", ink.word()].concat();
                 for (on, word) in
                     [(*strong, " strong"), (*mono, " mono"), (*halo, " halo s-ground")]
                 {
@@ -170,14 +153,11 @@ impl Primitive {
                 }
                 let mut element = Element::new("text").with("class", class);
                 element = element.with("x", at.x).with("y", at.y).with("font-size", size);
-                let anchor = match anchor {
-                    Anchor::Start => None,
-                    Anchor::Middle => Some("middle"),
-                    Anchor::End => Some("end"),
+                element = match anchor {
+                    Anchor::Start => element,
+                    Anchor::Middle => element.with("text-anchor", "middle"),
+                    Anchor::End => element.with("text-anchor", "end"),
                 };
-                if let Some(anchor) = anchor {
-                    element = element.with("text-anchor", anchor);
-                }
                 Element { text: narrate::isolated(text), ..element }
             }
         }
@@ -187,7 +167,7 @@ impl Primitive {
 /// Adds the colour classes and stroke attributes to an element.
 fn drawn(element: Element, pen: Option<&Pen>, fill: Option<Fill>) -> Element {
     let mut classes = Vec::new();
-    classes.extend(pen.map(|p| p.ink.line()));
+    classes.extend(pen.map(|pen| ["s-", pen.ink.word()].concat()));
     classes.extend(fill.map(|fill| match fill {
         Fill::None => "f-none".into(),
         Fill::Ground => "f-ground".into(),
@@ -195,19 +175,14 @@ fn drawn(element: Element, pen: Option<&Pen>, fill: Option<Fill>) -> Element {
         Fill::Tint(role) => format!("t-{}", role.word()),
         Fill::Hatch(role) => format!("h-{}", role.word()),
     }));
-    let mut element = element.with("class", classes.join(" "));
-    if let Some(pen) = pen {
-        element = element.with("stroke-width", tenths(pen.tenths));
-        let dash = match pen.dash {
-            Dash::Solid => None,
-            Dash::Dotted => Some("2 4"),
-            Dash::Dashed => Some("5 4"),
-        };
-        if let Some(dash) = dash {
-            element = element.with("stroke-dasharray", dash);
-        }
+    let element = element.with("class", classes.join(" "));
+    let Some(pen) = pen else { return element };
+    let element = element.with("stroke-width", tenths(pen.tenths));
+    match pen.dash {
+        Dash::Solid => element,
+        Dash::Dotted => element.with("stroke-dasharray", "2 4"),
+        Dash::Dashed => element.with("stroke-dasharray", "5 4"),
     }
-    element
 }
 
 /// Formats tenths of a pixel as an SVG number.
@@ -273,15 +248,15 @@ pub(super) fn in_hue(hue: &str, primitives: &[Primitive]) -> Vec<Element> {
     }
 }
 
-pub(super) fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {
+pub(crate) fn pen(role: Role, tenths: i32, dash: Dash) -> Pen {
     Pen { ink: Ink::Role(role), tenths, dash }
 }
 
-pub(super) fn upright(x: i32, top: i32, bottom: i32, pen: Pen) -> Primitive {
+pub(crate) fn upright(x: i32, top: i32, bottom: i32, pen: Pen) -> Primitive {
     Primitive::Line { from: Point { x, y: top }, to: Point { x, y: bottom }, pen }
 }
 
-pub(super) fn level(left: i32, right: i32, y: i32, pen: Pen) -> Primitive {
+pub(crate) fn level(left: i32, right: i32, y: i32, pen: Pen) -> Primitive {
     Primitive::Line { from: Point { x: left, y }, to: Point { x: right, y }, pen }
 }
 
@@ -297,16 +272,12 @@ pub fn filled(area: &Area, pen: Option<Pen>, fill: Fill, round: i32) -> Primitiv
 }
 
 pub(super) fn text(words: &Words, ink: Ink) -> Primitive {
-    Primitive::Text {
-        at: words.at,
-        text: words.text.clone(),
-        anchor: words.anchor,
-        size: words.size,
-        strong: words.strong,
-        mono: words.mono,
-        ink,
-        halo: words.halo,
-    }
+    Primitive::Text { words: words.clone(), ink }
+}
+
+/// A path without a fill.
+pub(super) fn stroked(data: String, pen: Pen) -> Primitive {
+    Primitive::Path { data, pen: Some(pen), fill: Fill::None }
 }
 
 /// Path data through these points, in tenths of a pixel relative to a point.

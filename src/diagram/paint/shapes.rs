@@ -4,7 +4,7 @@
 use super::arrows::{arrow_head, arrows, message_arrow, replication_round};
 use super::icons::{eyes, icon};
 use super::primitives::{
-    Dash, Fill, Ink, Pen, Primitive, filled, level, pen, text, through, upright,
+    Dash, Fill, Ink, Pen, Primitive, filled, level, pen, stroked, text, through, upright,
 };
 use crate::palette::Role;
 use crate::picture::{
@@ -14,6 +14,8 @@ use crate::text_width::{FIGURES, SIZE};
 
 /// The primitives that draw a shape in a role, from back to front.
 pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
+    let framed =
+        |area, tenths, dash, fill| vec![filled(area, Some(pen(role, tenths, dash)), fill, 0)];
     match shape {
         Shape::Lifeline { x, top, bottom, dashed } => {
             let dash = if *dashed { Dash::Dashed } else { Dash::Solid };
@@ -35,26 +37,18 @@ pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
         Shape::Box { area } => {
             vec![filled(area, Some(pen(role, 15, Dash::Solid)), Fill::Ground, 8)]
         }
-        Shape::Belief { area } => {
-            vec![filled(area, Some(pen(role, 15, Dash::Solid)), Fill::Hatch(role), 0)]
-        }
+        Shape::Belief { area } => framed(area, 15, Dash::Solid, Fill::Hatch(role)),
         Shape::Truth { area } => vec![filled(area, None, Fill::Solid(role), 0)],
         Shape::PromiseEnd { left, right, y } => {
             vec![level(*left, *right, *y, pen(role, 20, Dash::Dotted))]
         }
         Shape::Cap { left, right, y } => vec![level(*left, *right, *y, pen(role, 25, Dash::Solid))],
-        Shape::Waiting { area } => {
-            vec![filled(area, Some(pen(role, 15, Dash::Dotted)), Fill::None, 0)]
-        }
-        Shape::Section { area } => {
-            vec![filled(area, Some(pen(role, 15, Dash::Solid)), Fill::Ground, 0)]
-        }
+        Shape::Waiting { area } => framed(area, 15, Dash::Dotted, Fill::None),
+        Shape::Section { area } => framed(area, 15, Dash::Solid, Fill::Ground),
         Shape::Kept { area, whose } | Shape::Silent { area, whose } => {
-            vec![client_bar(area, *whose, role, true)]
+            vec![client_bar(area, *whose, role)]
         }
-        Shape::Valid { area } => {
-            vec![filled(area, Some(pen(role, 13, Dash::Solid)), Fill::Ground, 0)]
-        }
+        Shape::Valid { area } => framed(area, 13, Dash::Solid, Fill::Ground),
         Shape::Ladder { x, top, bottom } => ladder(*x, *top, *bottom, role),
         Shape::Message { track, fate, soft, .. } => message_arrow(track, *fate, *soft, role),
         Shape::Plate { at, text, width } => plate(*at, text, *width, role),
@@ -65,10 +59,7 @@ pub fn paths(shape: &Shape, role: Role) -> Vec<Primitive> {
         Shape::Fan { legs } => vec![arrows(legs, 7, role)],
         Shape::Seats { at, seats, more } => queue(*at, seats, *more, role),
         Shape::Plaque { area, text } => plaque(area, text, role),
-        Shape::Stopwatch { left, right, top, bottom } => {
-            let area = Area { left: *left, right: *right, top: *top, bottom: *bottom };
-            vec![bracket(&area, role)]
-        }
+        Shape::Stopwatch { area } => vec![bracket(area, role)],
         Shape::Hand { from, to } => vec![
             Primitive::Line { from: *from, to: *to, pen: pen(role, 15, Dash::Dashed) },
             arrow_head(*from, *to, 80, role),
@@ -108,8 +99,7 @@ fn watch(ends: &[[Point; 2]], fired: bool, role: Role) -> Vec<Primitive> {
         curves.push_str(&format!("M{} {}Q{bend} {dip} {} {}", from.x + side, from.y, to.x, to.y));
     }
     if !curves.is_empty() {
-        let pen = Some(pen(role, 12, dash));
-        drawn.push(Primitive::Path { data: curves, pen, fill: Fill::None });
+        drawn.push(stroked(curves, pen(role, 12, dash)));
     }
     drawn.extend(eyes(ends, fired, role));
     drawn
@@ -152,11 +142,7 @@ fn band(area: &Area, role: Role) -> Vec<Primitive> {
         filled(area, None, Fill::Tint(role), 0),
         level(area.left, area.right, area.top, edge),
         level(area.left, area.right, area.bottom, edge),
-        Primitive::Path {
-            data: through(at, &bracket, false),
-            pen: Some(pen(role, 20, Dash::Solid)),
-            fill: Fill::None,
-        },
+        stroked(through(at, &bracket, false), pen(role, 20, Dash::Solid)),
     ]
 }
 
@@ -165,16 +151,16 @@ fn bracket(area: &Area, role: Role) -> Primitive {
     let at = Point { x: area.left, y: area.top };
     let (wide, high) = ((area.right - area.left) * 10, (area.bottom - area.top) * 10);
     let data = through(at, &[(wide, 0), (0, 0), (0, high), (wide, high)], false);
-    Primitive::Path { data, pen: Some(pen(role, 15, Dash::Solid)), fill: Fill::None }
+    stroked(data, pen(role, 15, Dash::Solid))
 }
 
 /// A slim bar. Its pattern and a letter beside it identify the client.
-pub(super) fn client_bar(area: &Area, whose: u16, role: Role, outlined: bool) -> Primitive {
-    let outline = outlined.then(|| pen(role, 13, Dash::Solid));
+fn client_bar(area: &Area, whose: u16, role: Role) -> Primitive {
+    let outline = Some(pen(role, 13, Dash::Solid));
     match whose % 4 {
         0 => filled(area, None, Fill::Solid(role), 0),
         1 => filled(area, outline, Fill::Tint(role), 0),
-        2 => filled(area, outline, if outlined { Fill::Ground } else { Fill::Tint(role) }, 0),
+        2 => filled(area, outline, Fill::Ground, 0),
         _ => filled(area, Some(pen(role, 13, Dash::Dashed)), Fill::Tint(role), 0),
     }
 }
@@ -182,27 +168,15 @@ pub(super) fn client_bar(area: &Area, whose: u16, role: Role, outlined: bool) ->
 /// Draws an axis break across a lane: two waves with the background colour between them.
 fn fold((left, right): (i32, i32), y: i32, role: Role) -> Vec<Primitive> {
     let wave = |y: i32| {
-        let mut data = String::new();
-        let mut from = left;
-        data.push_str(&format!("M{from} {y}"));
-        let mut up = true;
-        while from < right {
-            let bend = if up { y - 4 } else { y + 4 };
+        let mut data = format!("M{left} {y}");
+        for (from, bend) in (left..right).step_by(8).zip([y - 4, y + 4].into_iter().cycle()) {
             data.push_str(&format!("Q{} {bend} {} {y}", from + 4, from + 8));
-            from += 8;
-            up = !up;
         }
         data
     };
-    let (upper, lower) = (wave(y - 3), wave(y + 3));
     let ground = Pen { ink: Ink::Ground, tenths: 50, dash: Dash::Solid };
-    let line = |data: &str| Primitive::Path {
-        data: data.into(),
-        pen: Some(pen(role, 12, Dash::Solid)),
-        fill: Fill::None,
-    };
-    let clear = Primitive::Path { data: wave(y), pen: Some(ground), fill: Fill::None };
-    vec![clear, line(&upper), line(&lower)]
+    let line = pen(role, 12, Dash::Solid);
+    vec![stroked(wave(y), ground), stroked(wave(y - 3), line), stroked(wave(y + 3), line)]
 }
 
 fn ladder(x: i32, top: i32, bottom: i32, role: Role) -> Vec<Primitive> {
@@ -212,10 +186,7 @@ fn ladder(x: i32, top: i32, bottom: i32, role: Role) -> Vec<Primitive> {
     }
     // Hide the lifeline while the process is paused.
     let clear = Area { left: x - 5, top, right: x + 5, bottom };
-    vec![
-        filled(&clear, None, Fill::Ground, 0),
-        Primitive::Path { data, pen: Some(pen(role, 15, Dash::Solid)), fill: Fill::None },
-    ]
+    vec![filled(&clear, None, Fill::Ground, 0), stroked(data, pen(role, 15, Dash::Solid))]
 }
 
 fn jagged(x: i32, top: i32, bottom: i32, role: Role) -> Vec<Primitive> {
@@ -227,7 +198,7 @@ fn jagged(x: i32, top: i32, bottom: i32, role: Role) -> Vec<Primitive> {
         y += 8;
     }
     data.push_str(&format!("L{x} {bottom}"));
-    vec![Primitive::Path { data, pen: Some(pen(role, 20, Dash::Solid)), fill: Fill::None }]
+    vec![stroked(data, pen(role, 20, Dash::Solid))]
 }
 
 fn plate(at: Point, figures: &str, width: i32, role: Role) -> Vec<Primitive> {

@@ -1,7 +1,7 @@
 //! The calmer look that some shapes have in the story's picture.
 
 use super::arrows::message_arrow;
-use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, through, upright};
+use super::primitives::{Dash, Fill, Ink, Pen, Primitive, filled, pen, stroked, through, upright};
 use super::shapes::paths;
 use crate::palette::Role;
 use crate::picture::{Fate, Point, Shape, Style};
@@ -43,13 +43,13 @@ pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
             let tick = through(at, &[(-36, 2), (-10, 28), (36, -26)], false);
             vec![
                 disc(at, solid(Ink::Ground, 13), Fill::Solid(role)),
-                stroke(tick, solid(Ink::Ground, 18)),
+                stroked(tick, solid(Ink::Ground, 18)),
             ]
         }
         Shape::No { at } => {
             let cross = [-28, 28].map(|y| through(at, &[(-28, y), (28, -y)], false)).concat();
             let grey = |tenths| pen(Role::Muted, tenths, Dash::Solid);
-            vec![disc(at, grey(10), Fill::Ground), stroke(cross, grey(16))]
+            vec![disc(at, grey(10), Fill::Ground), stroked(cross, grey(16))]
         }
         Shape::Held { at } => vec![disc(at, pen(role, 13, Dash::Dotted), Fill::Ground)],
         _ => paths(shape, role),
@@ -58,21 +58,11 @@ pub fn styled(style: Style, shape: &Shape, role: Role) -> Vec<Primitive> {
 
 /// Draws a folded row's two-headed arrow. `left` and `right` are the x ranges of its halves.
 fn fold(left: (i32, i32), right: (i32, i32), y: i32, role: Role) -> Vec<Primitive> {
-    let half = |from, to| {
-        let track = [from, to].map(|x| Point { x, y });
-        let mut drawn = message_arrow(&track, Fate::Arrives, false, role);
-        if let Some(Primitive::Path { pen: Some(line), .. }) = drawn.first_mut() {
-            *line = pen(role, 15, Dash::Solid);
-        }
-        drawn
-    };
+    let half =
+        |from, to| message_arrow(&[from, to].map(|x| Point { x, y }), Fate::Arrives, false, role);
     [half(left.1, left.0), half(right.0, right.1)].concat()
 }
 
 fn disc(at: Point, rim: Pen, fill: Fill) -> Primitive {
     Primitive::Circle { at, tenths: 85, pen: Some(rim), fill }
-}
-
-fn stroke(data: String, pen: Pen) -> Primitive {
-    Primitive::Path { data, pen: Some(pen), fill: Fill::None }
 }

@@ -62,6 +62,12 @@ pub struct Lane {
 }
 
 impl Lane {
+    /// The lane of a single node, without statuses or roles.
+    pub(crate) fn new(node: ProcId, kind: NodeKind, x: i32, header: Area, label: String) -> Lane {
+        let (folded, statuses, roles) = Default::default();
+        Lane { node, folded, kind, x, header, label, grouped: false, statuses, roles }
+    }
+
     /// The status line at that time.
     pub fn status(&self, at: Micros) -> &str {
         status_at(&self.statuses, at).map_or("", |s| s.text.as_str())

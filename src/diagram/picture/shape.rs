@@ -105,7 +105,7 @@ pub enum Shape {
     /// pattern.
     Kept { area: Area, whose: u16 },
     /// A lock attempt from its first request to its decision: a thin bracket.
-    Stopwatch { left: i32, right: i32, top: i32, bottom: i32 },
+    Stopwatch { area: Area },
     /// The validity time that a client computed: a slim empty bar.
     Valid { area: Area },
     /// The servers' votes: one box each, with a tick, a stroke or nothing. `at` is the top left
@@ -227,14 +227,13 @@ pub(crate) fn seats_width(seats: &[(String, bool)], more: usize) -> i32 {
     wide + if more.is_empty() { 0 } else { 4 + width(&more, SIZE, false, false) }
 }
 
-/// The bounding box of these lines, padded by `room`.
-fn around(lines: &[[Point; 2]], room: i32) -> Area {
-    let points = || lines.iter().flatten();
+/// The bounding box of these points, padded by `room`.
+fn around(points: &[Point], room: i32) -> Area {
     Area {
-        left: points().map(|p| p.x).min().unwrap_or(0) - room,
-        top: points().map(|p| p.y).min().unwrap_or(0) - room,
-        right: points().map(|p| p.x).max().unwrap_or(0) + room,
-        bottom: points().map(|p| p.y).max().unwrap_or(0) + room,
+        left: points.iter().map(|p| p.x).min().unwrap_or(0) - room,
+        top: points.iter().map(|p| p.y).min().unwrap_or(0) - room,
+        right: points.iter().map(|p| p.x).max().unwrap_or(0) + room,
+        bottom: points.iter().map(|p| p.y).max().unwrap_or(0) + room,
     }
 }
 
@@ -311,8 +310,9 @@ impl Shape {
         };
         match self {
             Shape::Lifeline { x, top, bottom, .. } => upright(*x, 1, *top, *bottom),
-            Shape::Ladder { x, top, bottom } => upright(*x, 6, *top, *bottom),
-            Shape::Cut { x, top, bottom } => upright(*x, 6, *top, *bottom),
+            Shape::Ladder { x, top, bottom } | Shape::Cut { x, top, bottom } => {
+                upright(*x, 6, *top, *bottom)
+            }
             Shape::Tick { left, right, y }
             | Shape::PromiseEnd { left, right, y }
             | Shape::Rung { left, right, y }
@@ -325,51 +325,17 @@ impl Shape {
                 right: across.iter().map(|a| a.1).max().unwrap_or(0),
                 bottom: y + 7,
             },
-            Shape::Stopwatch { left, right, top, bottom } => {
-                Area { left: *left, top: *top, right: *right, bottom: *bottom }
+            Shape::Ballot { at, ballot } => {
+                Area::sized(at.x, at.y, TICK * ballot.counts()[2] as i32, TICK)
             }
-            Shape::Ballot { at, ballot } => Area {
-                left: at.x,
-                top: at.y,
-                right: at.x + TICK * ballot.counts()[2] as i32,
-                bottom: at.y + TICK,
-            },
-            Shape::Guide { from, to } => Area {
-                left: from.x.min(to.x) - 1,
-                top: from.y.min(to.y) - 1,
-                right: from.x.max(to.x) + 1,
-                bottom: from.y.max(to.y) + 1,
-            },
-            Shape::Message { track, .. } => Area {
-                left: track.iter().map(|p| p.x).min().unwrap_or(0) - 5,
-                top: track.iter().map(|p| p.y).min().unwrap_or(0) - 5,
-                right: track.iter().map(|p| p.x).max().unwrap_or(0) + 5,
-                bottom: track.iter().map(|p| p.y).max().unwrap_or(0) + 5,
-            },
-            Shape::Plate { at, width, .. } => Area {
-                left: at.x - width / 2,
-                top: at.y - 10,
-                right: at.x - width / 2 + width,
-                bottom: at.y + 10,
-            },
+            Shape::Guide { from, to } => around(&[*from, *to], 1),
+            Shape::Message { track, .. } => around(track, 5),
+            Shape::Plate { at, width, .. } => Area::sized(at.x - width / 2, at.y - 10, *width, 20),
             Shape::Words(words) => words.bounds(),
             Shape::Hand { from, to } => {
                 let (top, bottom) = (from.y.min(to.y) - 4, from.y.max(to.y) + 4);
                 Area { left: from.x.min(to.x), top, right: from.x.max(to.x), bottom }
             }
-            _ => match (self.area(), self.icon()) {
-                (Some(area), _) => area,
-                (None, icon) => {
-                    let (at, reach) = icon.unwrap_or_default();
-                    upright(at.x, reach, at.y - reach, at.y + reach)
-                }
-            },
-        }
-    }
-
-    /// The bounding box of a shape made only of boxes or lines.
-    fn area(&self) -> Option<Area> {
-        Some(match self {
             Shape::Band { area }
             | Shape::Backing { area }
             | Shape::Fog { area }
@@ -380,22 +346,20 @@ impl Shape {
             | Shape::Kept { area, .. }
             | Shape::Plaque { area, .. }
             | Shape::Silent { area, .. }
+            | Shape::Stopwatch { area }
             | Shape::Valid { area }
             | Shape::Waiting { area } => *area,
-            Shape::Round { legs, .. } | Shape::Fan { legs } => around(legs, 5),
+            Shape::Round { legs, .. } | Shape::Fan { legs } => around(legs.as_flattened(), 5),
             Shape::Dots { xs, y, radius } => {
                 let dots = xs.iter().map(|x| Area::around(Point { x: *x, y: *y }, *radius));
-                dots.reduce(|all, dot| all.union(&dot))?
+                dots.reduce(|all, dot| all.union(&dot)).unwrap_or_default()
             }
-            Shape::Watch { ends, .. } => around(ends, 9),
-            Shape::Seats { at, seats, more } => Area {
-                left: at.x,
-                top: at.y,
-                right: at.x + seats_width(seats, *more),
-                bottom: at.y + SEAT,
-            },
-            _ => return None,
-        })
+            Shape::Watch { ends, .. } => around(ends.as_flattened(), 9),
+            Shape::Seats { at, seats, more } => {
+                Area::sized(at.x, at.y, seats_width(seats, *more), SEAT)
+            }
+            _ => self.icon().map(|(at, reach)| Area::around(at, reach)).unwrap_or_default(),
+        }
     }
 
     /// The centre and radius of an icon.

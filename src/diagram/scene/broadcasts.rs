@@ -55,12 +55,10 @@ pub(crate) fn broadcasts(run: &Run) -> Vec<Broadcast> {
             last.insert(from, broadcast);
             asked.insert((request, from, to), broadcast);
             broadcasts[broadcast].out.push(id);
-        } else if names.member(from).is_some() {
-            let broadcast = asked.get(&(request, to, from));
-            if let Some(broadcast) = broadcast.and_then(|broadcast| broadcasts.get_mut(*broadcast))
-            {
-                broadcast.back.push(id);
-            }
+        } else if names.member(from).is_some()
+            && let Some(broadcast) = asked.get(&(request, to, from))
+        {
+            broadcasts[*broadcast].back.push(id);
         }
     }
     broadcasts
@@ -128,8 +126,8 @@ fn label_first(
     said: &[(String, usize)],
 ) {
     let whole = |index: &&usize| {
-        let flight = flights.get(**index);
-        flight.is_some_and(|f| matches!(f.end, End::Arrives(_)) && f.held.is_none())
+        let flight = &flights[**index];
+        matches!(flight.end, End::Arrives(_)) && flight.held.is_none()
     };
     let Some(labelled) = arrows.iter().find(whole).or(arrows.first()).copied() else { return };
     let words: Vec<String> = said
@@ -141,18 +139,17 @@ fn label_first(
         .collect();
     let mut told = [false; 3];
     for index in arrows {
-        if let Some(flight) = flights.get_mut(*index) {
-            let has_label = *index == labelled;
-            flight.words = if has_label { words.join(", ") } else { String::new() };
-            flight.plate = plate.filter(|_| has_label);
-            flight.many = arrows.len() > 1;
-            let fate = match (flight.end, flight.held) {
-                (End::Lost(..), _) => 0,
-                (_, Some(_)) => 1,
-                _ => 2,
-            };
-            flight.hushed = std::mem::replace(&mut told[fate], true);
-        }
+        let flight = &mut flights[*index];
+        let has_label = *index == labelled;
+        flight.words = if has_label { words.join(", ") } else { String::new() };
+        flight.plate = plate.filter(|_| has_label);
+        flight.many = arrows.len() > 1;
+        let fate = match (flight.end, flight.held) {
+            (End::Lost(..), _) => 0,
+            (_, Some(_)) => 1,
+            _ => 2,
+        };
+        flight.hushed = std::mem::replace(&mut told[fate], true);
     }
 }
 

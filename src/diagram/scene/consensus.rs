@@ -133,8 +133,7 @@ pub(super) fn rounds(
     };
     let ways = TravelTimes::of(run, slow);
     let mut open: Table<(ProcId, Token), usize> = Table::new();
-    for (index, info) in run.record.messages.iter().enumerate() {
-        let id = MsgId(index as u32);
+    for (id, info) in (0..).map(MsgId).zip(&run.record.messages) {
         let part = names.iter().position(|name| *name == info.body.name);
         let (Some(part), Some(token)) = (part, info.body.token) else { continue };
         let Some((sent, arrived)) = ways.quick(id) else { continue };

@@ -72,8 +72,7 @@ fn refused_broadcasts(run: &Run, broadcasts: &[Broadcast]) -> Vec<Exchange> {
     // For each message: the server's refusals, and whether its record of the lock changed.
     let mut said: Table<MsgId, (Vec<EventId>, bool)> = Table::new();
     let mut counts: Table<(ProcId, LockId, Micros), EventId> = Table::new();
-    for (index, event) in record.events.iter().enumerate() {
-        let id = EventId(index as u32);
+    for (id, event) in (0..).map(EventId).zip(&record.events) {
         let cause = event.causes.iter().next().map(|cause| &record.event(cause).what);
         match (event.note(), cause) {
             (Some(Testimony::Decline(..)), Some(What::Deliver(message))) => {

@@ -118,17 +118,11 @@ impl Exchange {
 pub(super) fn keep_foldable(run: &Run, exchanges: &mut Vec<Exchange>, moments: &mut Vec<Micros>) {
     loop {
         let before = exchanges.len();
-        for front in [true, false] {
+        for pass in [from_front, from_back] {
             sort(moments);
             moments.dedup();
-            let known = std::mem::take(moments);
             let mut drawn = Vec::new();
-            if front {
-                from_front(run, exchanges, &known, &mut drawn);
-            } else {
-                from_back(run, exchanges, &known, &mut drawn);
-            }
-            *moments = known;
+            pass(run, exchanges, moments, &mut drawn);
             moments.append(&mut drawn);
         }
         if exchanges.len() == before {

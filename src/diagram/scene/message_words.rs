@@ -39,7 +39,7 @@ pub(crate) fn label(run: &Run, id: MsgId) -> (Label, Option<Token>) {
     }
     let (record, message) = (&run.record, run.record.message(id));
     let sending = record.event(record.sending(id));
-    let (words, token, _) = message_label(run, id, message);
+    let (words, token, _) = message_label(run, id);
     let words = match sending.note() {
         Some(Testimony::Write(op, _)) if is_email(run, op.cell) => {
             return (Label::new("", &format!("send {}", email_name(run, op.cell))), token);
@@ -85,7 +85,7 @@ fn answers(run: &Run, reply: MsgId, request_name: &str) -> bool {
 }
 
 /// What the sender reported in the event that caused this reply.
-fn cause(run: &Run, reply: MsgId) -> Option<&Testimony> {
+pub(crate) fn cause(run: &Run, reply: MsgId) -> Option<&Testimony> {
     let cause = run.record.event(run.record.sending(reply)).causes.iter().next()?;
     run.record.event(cause).note()
 }

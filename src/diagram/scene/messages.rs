@@ -2,17 +2,20 @@
 
 use lockscope_core::judge::{CellId, Testimony, Token, TruthEnd};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, MessageInfo, Micros, MsgId, ProcId, Set, Table, What};
-use lockscope_core::systems::Body;
+use lockscope_core::sim::{EventId, Micros, MsgId, ProcId, Set, Table, What};
 
 use super::model::{End, Flight};
 use super::names::value;
 
+/// The longest time that a message takes unless something holds it back.
+pub fn usual_travel(run: &Run) -> Micros {
+    let settings = &run.compiled.settings;
+    settings.duration("link.delay").plus(settings.duration("link.jitter"))
+}
+
 /// The travel time above which a message is labelled as slow.
 pub(crate) fn slow(run: &Run) -> Micros {
-    let settings = &run.compiled.settings;
-    let usual = settings.duration("link.delay").plus(settings.duration("link.jitter"));
-    usual.plus(Micros::from_millis(500))
+    usual_travel(run).plus(Micros::from_millis(500))
 }
 
 /// All messages except the hidden ones, in the order of their ids.
@@ -30,12 +33,11 @@ pub(crate) fn flights(run: &Run, hidden: &Set<MsgId>) -> Vec<Flight> {
             _ => {}
         }
     }
-    for (index, info) in record.messages.iter().enumerate() {
-        let id = MsgId(index as u32);
+    for (id, info) in (0..).map(MsgId).zip(&record.messages) {
         if hidden.contains(&id) {
             continue;
         }
-        let (mut words, plate, mut soft) = message_label(run, id, info);
+        let (mut words, plate, mut soft) = message_label(run, id);
         if info.copy_of.is_some() {
             (words, soft) = (format!("×2 {words}").trim_end().into(), true);
         }
@@ -74,31 +76,20 @@ pub(crate) fn flights(run: &Run, hidden: &Set<MsgId>) -> Vec<Flight> {
 }
 
 /// A message's label, the token on its plate, and whether it is a routine reply.
-pub(crate) fn message_label(
-    run: &Run,
-    id: MsgId,
-    info: &MessageInfo<Body>,
-) -> (String, Option<Token>, bool) {
-    let record = &run.record;
+pub(crate) fn message_label(run: &Run, id: MsgId) -> (String, Option<Token>, bool) {
+    let (record, info) = (&run.record, run.record.message(id));
     let sent = record.event(record.sending(id));
     if let Some(note) = sent.note() {
         return match note {
-            Testimony::Read(op) => {
+            Testimony::Claim(op) => ("claim".into(), op.token, false),
+            Testimony::Forward(op, None) if op.claims => ("claim".into(), op.token, false),
+            Testimony::Read(op) | Testimony::Forward(op, None) => {
                 // Show the token only if the resource checks it.
                 let reads = run.compiled.settings.choice("resource.reads") == "token";
                 (cell(run, "read", op.cell), op.token.filter(|_| reads || op.fenced), false)
             }
-            Testimony::Write(op, write) => {
+            Testimony::Write(op, write) | Testimony::Forward(op, Some((write, _))) => {
                 (value(run, "write ", op.cell, write.value), op.token, false)
-            }
-            Testimony::Claim(op) => ("claim".into(), op.token, false),
-            Testimony::Forward(op, Some((write, _))) => {
-                (value(run, "write ", op.cell, write.value), op.token, false)
-            }
-            Testimony::Forward(op, None) if op.claims => ("claim".into(), op.token, false),
-            Testimony::Forward(op, None) => {
-                let reads = run.compiled.settings.choice("resource.reads") == "token";
-                (cell(run, "read", op.cell), op.token.filter(|_| reads || op.fenced), false)
             }
             Testimony::Ask { lock, .. } if run.names().locks.len() > 1 => {
                 let words = format!("{} {}", info.body.name, run.names().lock(*lock));
@@ -112,7 +103,7 @@ pub(crate) fn message_label(
     if let Some(What::Deliver(answer)) = cause.map(|c| &c.what)
         && record.message(*answer).body.name == info.body.name
     {
-        return message_label(run, *answer, record.message(*answer));
+        return message_label(run, *answer);
     }
     match cause.and_then(|c| c.note()) {
         Some(Testimony::Grant { .. } | Testimony::Mint(..)) => match info.body.token {

@@ -4,6 +4,8 @@ use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::MsgId;
 
+use super::message_words::cause;
+
 /// What a message asks for or answers. `None` if its own label is plain enough.
 pub fn plain_label(run: &Run, id: MsgId) -> Option<&'static str> {
     let label = run.label(id)?;
@@ -20,7 +22,7 @@ pub fn plain_label(run: &Run, id: MsgId) -> Option<&'static str> {
             _ => None,
         };
     }
-    let cause = sending.causes.iter().next().and_then(|cause| record.event(cause).note());
+    let cause = cause(run, id);
     match sending.note().or(cause) {
         Some(Testimony::Wake(..)) if message.body.request == 0 => return Some("it is gone"),
         Some(Testimony::Watched { .. }) => return Some("OK"),

@@ -37,11 +37,10 @@ pub(crate) struct Woken {
 
 /// The queue states of all locks, in time order.
 pub(super) fn queue_states(run: &Run) -> Vec<QueueState> {
-    let events = run.record.events.iter().enumerate();
-    let queue_states = events.filter_map(|(index, event)| match event.note() {
+    let events = (0..).map(EventId).zip(&run.record.events);
+    let queue_states = events.filter_map(|(id, event)| match event.note() {
         Some(Testimony::Line(_, seats)) => {
-            let (event, at) = (EventId(index as u32), event.at);
-            Some(QueueState { event, at, seats: seats.clone() })
+            Some(QueueState { event: id, at: event.at, seats: seats.clone() })
         }
         _ => None,
     });
@@ -64,10 +63,8 @@ pub(crate) fn watches(run: &Run) -> Vec<QueueWatch> {
                 let message = event.message().map(|m| run.record.message(m));
                 let came = message.and_then(|m| m.delivered).map(|e| run.record.event(e).at);
                 let place = open.remove(&(*lock, *watcher));
-                if let (Some(watch), Some(came)) =
-                    (place.and_then(|place| watches.get_mut(place)), came)
-                {
-                    watch.fired = Some((id, at, came));
+                if let (Some(place), Some(came)) = (place, came) {
+                    watches[place].fired = Some((id, at, came));
                 }
             }
             _ => {}

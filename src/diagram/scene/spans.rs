@@ -34,8 +34,7 @@ impl LaneSpans {
     fn collect(&mut self, run: &Run) {
         let mut open: Table<(u8, ProcId), usize> = Table::new();
         let end = run.end;
-        for (index, event) in run.record.events.iter().enumerate() {
-            let id = EventId(index as u32);
+        for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let node = event.node;
             let stretch = Stretch { node, event: id, from: event.at, to: end, ended: None };
             match &event.what {

@@ -189,19 +189,8 @@ fn add(plot: &Plot, column: &Column, area: Area, x: i32, picture: &mut Picture) 
     let wide = area.right - area.left;
     let label = name(run, column, wide - 2, size);
     let statuses = statuses(plot, column, wide - 2, size);
-    let lane = |node, x, header, label| Lane {
-        node,
-        folded: Vec::new(),
-        kind: column.kind,
-        x,
-        header,
-        label,
-        grouped: column.unfolded,
-        statuses: Vec::new(),
-        roles: Vec::new(),
-    };
     if !column.unfolded {
-        let lane = lane(column.nodes[0], x, area, label);
+        let lane = Lane::new(column.nodes[0], column.kind, x, area, label);
         return picture.lanes.push(Lane { folded: column.nodes[1..].to_vec(), statuses, ..lane });
     }
     let (count, server) = (column.nodes.len() as i32, server_pitch(picture.room));
@@ -218,12 +207,9 @@ fn add(plot: &Plot, column: &Column, area: Area, x: i32, picture: &mut Picture) 
             }
             None => String::new(),
         };
-        picture.lanes.push(lane(
-            *node,
-            x,
-            Area::sized(x - pitch / 2, MEMBERS, pitch, BOTTOM - MEMBERS),
-            label,
-        ));
+        let header = Area::sized(x - pitch / 2, MEMBERS, pitch, BOTTOM - MEMBERS);
+        let lane = Lane::new(*node, column.kind, x, header, label);
+        picture.lanes.push(Lane { grouped: true, ..lane });
     }
     picture.groups.push(GroupHeader { area: Area { bottom: MEMBERS, ..area }, label, statuses });
 }

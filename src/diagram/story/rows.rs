@@ -47,24 +47,18 @@ impl Canvas<'_> {
             self.end_bars_before(row.opens.at);
             let close_gap = (self.tops.len() < extent.close_rows).then_some(extent.close_gap);
             let top = self.line;
+            if row.fold.is_some() || !matches!(row.content, Content::Silent) {
+                self.wait(row, gap, close_gap);
+            }
             match (&row.content, row.fold) {
-                (_, Some(kind)) => {
-                    self.wait(row, gap, close_gap);
-                    self.fold(rows, kind);
-                }
+                (_, Some(kind)) => self.fold(rows, kind),
                 (Content::Silent, _) => {
                     self.line += self.crowd_step(gap);
                     self.add_level(row.when, NOBODY, self.line);
                     self.newest.push((row.when, None));
                 }
-                (Content::Call(call), _) => {
-                    self.wait(row, gap, close_gap);
-                    self.call(row, call);
-                }
-                (Content::Note(note), _) => {
-                    self.wait(row, gap, close_gap);
-                    self.note(&plot.notes[*note]);
-                }
+                (Content::Call(call), _) => self.call(row, call),
+                (Content::Note(note), _) => self.note(&plot.notes[*note]),
             }
             self.levels.reach(self.line);
             self.tops.extend(rows.iter().map(|_| top));

@@ -11,7 +11,7 @@ use super::plot::Plot;
 use super::plot::model::{Call, Instant, Leg, Row};
 use crate::palette::Role;
 use crate::scene::inbox::is_email;
-use crate::scene::message_words::label;
+use crate::scene::message_words::{cause, label};
 
 /// Stands between a call and its reply.
 pub(super) const GIVES: &str = "→";
@@ -240,7 +240,7 @@ impl Wording<'_> {
             label.gloss = format!("{start}{}", self.plot.ledger.sum(run, op, write, now));
         }
         // The request has already named the cell.
-        if let Some(&Testimony::Serve(ref op, _, value)) = self.cause(id) {
+        if let Some(&Testimony::Serve(ref op, _, value)) = cause(run, id) {
             label.gloss = narrate::pictured_value(run, op.cell, value, self.plot.sent(id).at);
         }
         // A lock's random value is no token, and matters only to a storage that compares it.
@@ -260,7 +260,7 @@ impl Wording<'_> {
         }
         if let Some(version) = self.version(id) {
             let version = format!("version\u{a0}{version}");
-            label.gloss = match (said, self.cause(id)) {
+            label.gloss = match (said, cause(run, id)) {
                 (Some(_), _) => format!("{} if\u{a0}{version}", label.gloss),
                 (None, Some(Testimony::Accept(..))) => version,
                 (None, _) => format!("{}, {version}", label.gloss),
@@ -272,12 +272,6 @@ impl Wording<'_> {
         ]
     }
 
-    /// What a message's sender has reported just before it.
-    fn cause(&self, id: MsgId) -> Option<&Testimony> {
-        let record = &self.plot.run.record;
-        record.event(record.event(record.sending(id)).causes.iter().next()?).note()
-    }
-
     /// The version that a write or a reply names, while the storage compares versions.
     fn version(&self, id: MsgId) -> Option<u32> {
         let run = self.plot.run;
@@ -285,7 +279,7 @@ impl Wording<'_> {
         let compares = |op: &Operation| {
             run.check(sending) == Check::Version || always_names_version(run, op.section.client)
         };
-        match run.record.event(sending).note().or(self.cause(id))? {
+        match run.record.event(sending).note().or(cause(run, id))? {
             Testimony::Write(op, _) if compares(op) => self.known_version(op, sending),
             Testimony::Serve(op, version, _) | Testimony::Accept(op, _, version, _) => {
                 compares(op).then_some(*version)

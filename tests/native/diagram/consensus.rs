@@ -247,7 +247,7 @@ fn the_head_of_a_crowd_counts_who_was_woken_where_the_servers_are_out_of_sight()
         assert!(before <= status.from && picture.last_header_change(status.from) == status.from);
         assert_eq!(status.text, format!("{} wake-ups so far", wakes(status.from)));
         let shown = header(&picture, Some(status.from)).iter().any(|part| match part {
-            Primitive::Text { text, .. } => *text == status.text,
+            Primitive::Text { words, .. } => words.text == status.text,
             _ => false,
         });
         assert!(shown, "{}", status.text);

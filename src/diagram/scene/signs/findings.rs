@@ -31,53 +31,42 @@ impl FindingIndex {
                 Some(Testimony::Own(_) | Testimony::Close(..))
             );
             #[deny(clippy::wildcard_enum_match_arm, reason = "a new finding may need a sign")]
-            match finding {
+            let set = match finding {
                 Finding::LostUpdate { .. }
                 | Finding::Corruption { .. }
                 | Finding::Duplicate { .. }
                     if is_own =>
                 {
                     findings.others.entry(event).or_insert_with(|| vec![finding.clone()]);
+                    continue;
                 }
                 Finding::Corruption { culprit, .. } => {
-                    findings.harmed.insert(event);
                     findings.harmed.insert(*culprit);
+                    &mut findings.harmed
                 }
-                Finding::LostUpdate { .. } => {
-                    findings.lost.insert(event);
-                }
-                Finding::StaleAccepted { .. } => {
-                    findings.stale.insert(event);
-                }
-                Finding::LegitRejected { .. } => {
-                    findings.rightful.insert(event);
-                }
-                Finding::Duplicate { .. } => {
-                    findings.twice.insert(event);
-                }
+                Finding::LostUpdate { .. } => &mut findings.lost,
+                Finding::StaleAccepted { .. } => &mut findings.stale,
+                Finding::LegitRejected { .. } => &mut findings.rightful,
+                Finding::Duplicate { .. } => &mut findings.twice,
                 // Token order matters only if something compares tokens.
-                Finding::TokenRegress { .. } if !run.compares_tokens(event) => {}
-                Finding::TokenRegress { .. } => {
-                    findings.regress.insert(event);
-                }
-                Finding::DoubleGrant { .. } => {
-                    findings.double.insert(event);
-                }
-                Finding::Broken { .. } => {
-                    findings.broken.insert(event);
-                }
+                Finding::TokenRegress { .. } if !run.compares_tokens(event) => continue,
+                Finding::TokenRegress { .. } => &mut findings.regress,
+                Finding::DoubleGrant { .. } => &mut findings.double,
+                Finding::Broken { .. } => &mut findings.broken,
                 Finding::Torn { .. }
                 | Finding::InvariantBroken { .. }
                 | Finding::FinalBroken { .. }
                 | Finding::Missed { .. } => {
                     findings.others.entry(event).or_default().push(finding.clone());
+                    continue;
                 }
                 Finding::StaleRejected { .. }
                 | Finding::LostCommit { .. }
                 | Finding::Overlap { .. }
-                | Finding::Outlived { .. } => {}
-                _ => {}
-            }
+                | Finding::Outlived { .. } => continue,
+                _ => continue,
+            };
+            set.insert(event);
         }
         findings
     }
@@ -85,35 +74,21 @@ impl FindingIndex {
 
 /// The sign of a finding that no testimony shows.
 pub(super) fn of_finding(run: &Run, event: &Event<Testimony>, finding: &Finding) -> Option<Sign> {
-    match finding {
-        Finding::Torn { event: id, section } => {
-            let made =
-                Sign::new(*id, event, SignKind::Torn, Role::Danger, &["half-finished", "update"]);
-            Some(Sign { node: section.client, of_finding: true, ..made })
+    let (node, kind, words) = match finding {
+        Finding::Torn { section, .. } => {
+            (section.client, SignKind::Torn, ["half-finished", "update"])
         }
-        Finding::Missed { event: id, .. } => {
-            let made = Sign::new(*id, event, SignKind::Notice, Role::Danger, &["missed", "work"]);
-            Some(Sign { of_finding: true, ..made })
-        }
+        Finding::Missed { .. } => (event.node, SignKind::Notice, ["missed", "work"]),
         // The system's own sign for a row or a message does not show the harm.
-        Finding::LostUpdate { event: id, .. }
-        | Finding::Corruption { event: id, .. }
-        | Finding::Duplicate { event: id, .. } => {
-            let words: &[&str] = match finding {
-                Finding::LostUpdate { .. } => &["lost", "update"],
-                Finding::Corruption { .. } => &["inconsistent", "data"],
-                _ => &["done", "twice"],
-            };
-            Some(Sign {
-                of_finding: true,
-                ..Sign::new(*id, event, SignKind::Notice, Role::Danger, words)
-            })
-        }
-        Finding::InvariantBroken { event: id } | Finding::FinalBroken { event: id } => {
+        Finding::LostUpdate { .. } => (event.node, SignKind::Notice, ["lost", "update"]),
+        Finding::Corruption { .. } => (event.node, SignKind::Notice, ["inconsistent", "data"]),
+        Finding::Duplicate { .. } => (event.node, SignKind::Notice, ["done", "twice"]),
+        Finding::InvariantBroken { .. } | Finding::FinalBroken { .. } => {
             let home = run.names().of_kind(NodeKind::Resource).next().or(run.names().database)?;
-            let made = Sign::new(*id, event, SignKind::Notice, Role::Danger, &["wrong", "data"]);
-            Some(Sign { node: home, of_finding: true, ..made })
+            (home, SignKind::Notice, ["wrong", "data"])
         }
-        _ => None,
-    }
+        _ => return None,
+    };
+    let sign = Sign::new(finding.event(), event, kind, Role::Danger, &words);
+    Some(Sign { node, of_finding: true, ..sign })
 }

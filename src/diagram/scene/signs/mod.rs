@@ -16,8 +16,7 @@ use testimony::of_testimony;
 pub(crate) fn signs(run: &Run) -> Vec<Sign> {
     let findings = FindingIndex::of(run);
     let mut signs = Vec::new();
-    for (index, event) in run.record.events.iter().enumerate() {
-        let id = EventId(index as u32);
+    for (id, event) in (0..).map(EventId).zip(&run.record.events) {
         let found = match event.note() {
             Some(note) => of_testimony(run, &findings, id, event, note),
             None => of_fault(run, id, event),

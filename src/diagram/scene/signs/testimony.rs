@@ -35,9 +35,9 @@ pub(super) fn of_testimony(
         }
         Testimony::Reject(op, write, why) => {
             let rightful = findings.rightful.contains(&id);
-            let [reason, word] = refusal(run, op.token, *why, rightful);
+            let reason = refusal(run, op.token, *why, rightful);
             let role = if rightful { Role::Stale } else { Role::Fenced };
-            let made = Sign::new(id, event, SignKind::Rejected, role, &[&reason, &word]);
+            let made = Sign::new(id, event, SignKind::Rejected, role, &[&reason, "rejected"]);
             Some(Sign { message: write.map(|w| w.1), ..made })
         }
         Testimony::Mark(op) => {
@@ -54,12 +54,12 @@ pub(super) fn of_testimony(
         }
         Testimony::Void(..) => make(SignKind::Notice, Role::Stale, &["write", "lost"]),
         Testimony::Hand(_, token, None) => {
-            let words = [format!("{} by hand,", figure(*token)), "accepted".to_string()];
-            make(SignKind::Accepted, Role::Hold, &[&words[0], &words[1]])
+            let sent = format!("{} by hand,", figure(*token));
+            make(SignKind::Accepted, Role::Hold, &[&sent, "accepted"])
         }
         Testimony::Hand(_, token, Some(why)) => {
-            let [reason, word] = refusal(run, Some(*token), *why, false);
-            make(SignKind::Rejected, Role::Fenced, &[&format!("by hand {reason}"), &word])
+            let reason = refusal(run, Some(*token), *why, false);
+            make(SignKind::Rejected, Role::Fenced, &[&format!("by hand {reason}"), "rejected"])
         }
         Testimony::Free(grant, why @ TruthEnd::Expired(at)) => {
             let words = [ending(run, id, *grant, *why), narrate::moment(*at)];
@@ -83,8 +83,8 @@ pub(super) fn of_testimony(
         Testimony::Grant { token: Some(token), .. } | Testimony::Mint(_, token)
             if findings.regress.contains(&id) =>
         {
-            let words = [format!("{} is", figure(*token)), "out of order".into()];
-            make(SignKind::Notice, Role::Danger, &[&words[0], &words[1]])
+            let token = format!("{} is", figure(*token));
+            make(SignKind::Notice, Role::Danger, &[&token, "out of order"])
         }
         Testimony::Grant { .. } if findings.double.contains(&id) => {
             make(SignKind::Notice, Role::Danger, &[double_grant(run)])
@@ -193,7 +193,7 @@ fn accepted(
     op: &Operation,
     write: &Write,
 ) -> Sign {
-    let late = late(run, op.token.or_else(|| token_of(run, op)));
+    let late = late(run, op.token.or_else(|| run.token_of(op.grant?)));
     let make = |kind, role, words: &[&str]| Sign::new(id, event, kind, role, words);
     let harmed = findings.harmed.contains(&id) || findings.lost.contains(&id);
     match (findings.stale.contains(&id), harmed) {
@@ -221,10 +221,6 @@ fn accepted(
     }
 }
 
-fn token_of(run: &Run, op: &Operation) -> Option<Token> {
-    run.token_of(op.grant?)
-}
-
 fn late(run: &Run, token: Option<Token>) -> String {
     let figure = |t| narrate::figure(run.names(), t);
     token.map_or_else(|| "stale write".into(), |t| format!("stale {}", figure(t)))
@@ -240,11 +236,11 @@ fn of_own(run: &Run, id: EventId, event: &Event<Testimony>, own: &OwnEvent) -> O
     Some(Sign::declared(id, event, mark, &lines))
 }
 
-/// The two parts of a rejection's label, for one line or two.
-fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> [String; 2] {
+/// Why an operation was rejected, in the words of its label.
+fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> String {
     let figure = |t| narrate::figure(run.names(), t);
     let token = token.map_or_else(|| "?".into(), figure);
-    let reason = match why {
+    match why {
         _ if rightful && !run.has_ordered_tokens() => "current holder".into(),
         _ if rightful => format!("holder’s {token}"),
         Rejection::Lower(seen) => format!("{token} < {}", figure(seen)),
@@ -258,8 +254,7 @@ fn refusal(run: &Run, token: Option<Token>, why: Rejection, rightful: bool) -> [
         Rejection::Unasked => "cannot verify".into(),
         Rejection::Unmet(Unmet::Fresh) => "exists".into(),
         Rejection::Unmet(Unmet::Cells) => "condition failed".into(),
-    };
-    [reason, "rejected".into()]
+    }
 }
 
 /// Whether an eviction needs a sign. A deletion by hand has one at the end of its grant.
@@ -272,7 +267,7 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
     if is_deleted_by_hand(run, run.record.event(event)) {
         return "deleted by hand".into();
     }
-    let token = token_words(run, grant);
+    let token = run.token_of(grant).map(|t| narrate::figure(run.names(), t)).unwrap_or_default();
     let lock = event::lock(&run.record, grant.0, run.record.event(grant.0));
     let several = lock.filter(|_| run.names().locks.len() > 1).map(|l| run.names().lock(l));
     let name = match (several, token.is_empty()) {
@@ -321,11 +316,6 @@ fn ending(run: &Run, event: EventId, grant: Grant, why: TruthEnd) -> String {
         }
         TruthEnd::Forgotten => format!("{name} lost"),
     }
-}
-
-/// A grant's token, formatted for a label.
-fn token_words(run: &Run, grant: Grant) -> String {
-    run.token_of(grant).map_or_else(String::new, |t| narrate::figure(run.names(), t))
 }
 
 /// Names the client's last session that timed out before the event.

@@ -133,9 +133,7 @@ impl<'r> Plot<'r> {
 
     /// Adds plain words at an event, and returns the note for further changes.
     pub(super) fn say(&mut self, event: EventId, words: &str) -> &mut Note {
-        let index = self.notes.len();
-        self.notes.push(Note::new(self.run, event, words));
-        &mut self.notes[index]
+        self.notes.push_mut(Note::new(self.run, event, words))
     }
 
     /// Makes sure that a message is drawn, with the request that it answers.
@@ -158,8 +156,7 @@ impl<'r> Plot<'r> {
             if let Some(arrival) = causes().find(|c| matches!(c.what, What::Deliver(_))) {
                 return arrival.message();
             }
-            let before = causes().next()?;
-            event = before;
+            event = causes().next()?;
         }
         None
     }
