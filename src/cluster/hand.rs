@@ -5,12 +5,12 @@
 
 use lockscope_core::run::{Edit, EditTarget, MOST_EDITS, NodeKind, Run};
 use lockscope_core::sim::{Micros, MsgId, ProcId, What};
+use lockscope_diagram::usual_travel;
 use lockscope_narrate::account::{Account, Moment};
 
 use crate::partition::{Side, cuts, out_of_reach};
 use crate::row_fault::RowFault;
 use crate::tiers::{group, peers};
-use crate::traffic::usual_travel;
 
 /// How far a clock jumps where the lock has no TTL.
 const USUAL_JUMP: Micros = Micros::from_secs(10);

@@ -2,8 +2,9 @@
 
 use lockscope_core::run::Run;
 use lockscope_core::sim::{Micros, What, sort};
+use lockscope_diagram::usual_travel;
 
-use crate::traffic::{Traffic, usual_travel};
+use crate::traffic::Traffic;
 
 /// How long a message with a label travels on screen, and how long a dot does.
 const NEWS: Micros = Micros::from_millis(600);

@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Micros, MsgId, Table, What};
+use lockscope_core::sim::{MsgId, Table, What};
 use lockscope_diagram::is_first_connect;
 
 use crate::tiers::Tiers;
@@ -75,10 +75,4 @@ pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
         });
     }
     kinds
-}
-
-/// The longest time that a message takes unless something holds it back.
-pub(crate) fn usual_travel(run: &Run) -> Micros {
-    let settings = &run.compiled.settings;
-    settings.duration("link.delay").plus(settings.duration("link.jitter"))
 }

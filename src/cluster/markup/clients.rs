@@ -110,7 +110,6 @@ impl Painter<'_> {
             Belief::None if client.condition.halt.is_some() => "not running".into(),
             Belief::None => "runs".into(),
             Belief::Idle => "idle".into(),
-            Belief::Done if client.steps.is_empty() && !self.tiers.is_crowd => "idle".into(),
             Belief::Done => client.last_words.into(),
         }
     }
@@ -247,11 +246,7 @@ impl Painter<'_> {
                 return tag("p", "detail is-loss", [sentence("", how), since]);
             }
             _ if matches!(client.belief, Belief::Suspended | Belief::Lost) => String::new(),
-            _ if client.has_released
-                && client.step.is_some_and(|at| client.steps[at] == "release") =>
-            {
-                String::new()
-            }
+            _ if client.has_released && client.step.as_deref() == Some("release") => String::new(),
             (_, Some(value), _) => {
                 let value = pictured_value(self.run, CellId(0), value, self.now);
                 format!("has read {value}")
@@ -361,10 +356,10 @@ fn yes_votes(client: &Client) -> usize {
 
 /// The current step of the main program, and that of each further task.
 fn current_step(client: &Client) -> Element {
-    let current = client.step.map(|index| {
+    let current = client.step.as_ref().map(|step| {
         let step = match &client.named_step {
             Some(name) => sentence_with_code(name),
-            None => words("", &beginning(&client.steps[index])),
+            None => words("", &beginning(step)),
         };
         tag("li", "is-current", [aloud("Current step: "), step])
     });

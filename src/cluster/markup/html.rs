@@ -55,13 +55,8 @@ pub fn icon(path: &str) -> Element {
 
 /// A button. `stop` names it for the keyboard, and stays the same when its act changes.
 pub fn button(class: &str, act: Act, stop: &str, name: &str, content: Vec<Element>) -> Element {
-    let mut button = tag("button", class, content);
-    let attributes =
-        [("type", "button"), ("data-stop", stop), ("aria-label", name), ("title", name)];
-    for (name, value) in attributes {
-        button = button.with(name, value);
-    }
-    button.with("data-act", act.text())
+    let button = tag("button", class, content).with("type", "button").with("data-stop", stop);
+    button.with("aria-label", name).with("title", name).with("data-act", act.text())
 }
 
 /// `7.2 s`. It rounds up, so that nothing has expired while it still shows time.

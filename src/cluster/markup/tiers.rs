@@ -3,13 +3,12 @@
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 use lockscope_core::systems::Check;
-use lockscope_diagram::{Element, tag};
+use lockscope_diagram::{Element, tag, usual_travel};
 
 use super::html::{nothing, when, words};
 use super::painter::{Controls, Options, Painter, ShapePainters};
 use crate::scene::{Scene, Server};
 use crate::tiers::Tiers;
-use crate::traffic::usual_travel;
 
 const NAME: &str = "Cluster. The arrow keys move between its buttons.";
 const NAME_WITHOUT_BUTTONS: &str = "Cluster";
@@ -161,12 +160,9 @@ fn give_tab_stop(cluster: &mut Element, options: &Options, scene: &Scene) {
         let is_it = |(name, value): &(&str, String)| *name == "data-stop" && *value == stop;
         buttons.iter().position(|button| button.attributes.iter().any(is_it))
     });
+    let reached = asked.filter(|_| options.focus.is_none()).or(stop).unwrap_or(0);
     for (index, button) in buttons.into_iter().enumerate() {
-        let tabindex = if index == asked.filter(|_| options.focus.is_none()).or(stop).unwrap_or(0) {
-            "0"
-        } else {
-            "-1"
-        };
+        let tabindex = if index == reached { "0" } else { "-1" };
         button.attributes.push(("tabindex", tabindex.into()));
         button.attributes.extend((Some(index) == asked).then(|| ("data-asked", String::new())));
     }

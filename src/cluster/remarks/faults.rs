@@ -75,12 +75,11 @@ impl Teller<'_> {
     }
 
     pub fn crashes(&mut self, node: ProcId, how: CrashKind) {
-        let (title, text) = match (self.is_client(node), how) {
-            (true, CrashKind::Clean) => ("has shut down", "Its program stopped where it was."),
-            (true, _) => ("has crashed", "It sends nothing more."),
-            (false, CrashKind::Clean) => ("has shut down", ""),
-            (false, _) => ("has crashed", ""),
+        let (title, text) = match how {
+            CrashKind::Clean => ("has shut down", "Its program stopped where it was."),
+            _ => ("has crashed", "It sends nothing more."),
         };
+        let text = if self.is_client(node) { text } else { "" };
         self.say(Tone::Calm, format!("{} {title}.", self.name(node)), text.into());
     }
 

@@ -9,7 +9,7 @@ use lockscope_narrate as narrate;
 use lockscope_narrate::account::{Attempt, Belief, Progress, WriteFate};
 
 use super::model::Client;
-use super::program::{Steps, current_line, other_tasks, steps};
+use super::program::{current_line, current_step, other_tasks, shown_lines};
 use super::reading::Reading;
 
 /// From this many clients on, the picture counts what their waiting costs.
@@ -45,10 +45,8 @@ impl Reading<'_> {
         let before_crash = self.before_crash(node);
         let world = before_crash.as_ref().unwrap_or(self.world);
         let read = (!self.tiers.is_crowd).then(|| self.cells_read(node));
-        let Steps { words: mut steps, current, timed_step } =
-            steps(self.run, self.tiers, world, node, read.as_deref());
-        self.name_command(node, &mut steps, current);
-        let (step, belief) = (current.map(|(step, _)| step), self.account.belief(node));
+        let step = current_step(self.run, self.tiers, world, node, read.as_deref());
+        let (verb, belief) = (step.as_ref().map(|step| step.verb), self.account.belief(node));
         let beliefs = self.account.believed().filter(|hold| hold.client == node);
         let held = beliefs.clone().next_back();
         let (mut votes, mut deadline) = (Vec::new(), None::<Micros>);
@@ -90,11 +88,10 @@ impl Reading<'_> {
                 .then(|| self.version_read(node, None, EventId(self.moment.count() as u32)))
                 .flatten(),
             result: None,
-            steps,
             line: current_line(self.world, node, 0),
-            step,
-            timed_step,
-            algorithm_step: self.algorithm_step(node, current.map(|(_, verb)| verb)),
+            timed_step: step.as_ref().and_then(|step| step.timed),
+            step: step.map(|step| self.command(node, step.verb).unwrap_or(step.words)),
+            algorithm_step: self.algorithm_step(node, verb),
             named_step: self.named_step(world, node),
             named_places: self.named_places(node),
             timers: Vec::new(),
@@ -141,17 +138,14 @@ impl Reading<'_> {
         }
     }
 
-    /// Replaces a current step such as `release` with the command that it has sent: `DEL`.
-    fn name_command(&self, node: ProcId, steps: &mut [String], current: Option<(usize, &str)>) {
-        let Some((step, verb @ ("acquire" | "release"))) = current else { return };
-        let mut requests =
-            self.own_past(node).filter(|event| event.message().is_some() && event.note().is_some());
-        let request = requests.next().filter(|request| event::kind(request) == verb);
-        if let Some(command) =
-            request.and_then(|request| server_command(self.run, request.message()?))
-        {
-            steps[step] = command;
+    /// The command that a current step such as `release` has sent: `DEL`.
+    fn command(&self, node: ProcId, verb: &str) -> Option<String> {
+        if !matches!(verb, "acquire" | "release") {
+            return None;
         }
+        let request =
+            self.own_past(node).find(|event| event.message().is_some() && event.note().is_some());
+        server_command(self.run, request.filter(|request| event::kind(request) == verb)?.message()?)
     }
 
     fn validity(&self, node: ProcId) -> Option<[Micros; 3]> {
@@ -296,6 +290,7 @@ impl Reading<'_> {
     fn last_words(&self, node: ProcId) -> &'static str {
         let mut verbs = self.run.names().verbs[usize::from(node.0)].iter().flatten();
         match self.account.node(node).write {
+            _ if !self.tiers.is_crowd && shown_lines(self.world, node).next().is_none() => "idle",
             WriteFate::Unanswered => "gave up, no reply",
             WriteFate::None if verbs.any(|verb| *verb == "write") => "stopped, no write",
             _ => "done",

@@ -4,11 +4,11 @@ use lockscope_core::judge::{EventMeaning, Testimony, Token};
 use lockscope_core::run::EditTarget;
 use lockscope_core::sim::{MessageInfo, Micros, MsgId, What};
 use lockscope_core::systems::Body;
-use lockscope_diagram::{Role, message_words};
+use lockscope_diagram::{Role, message_words, usual_travel};
 
 use super::model::Flight;
 use super::reading::{LINGER, Reading};
-use crate::traffic::{Traffic, usual_travel};
+use crate::traffic::Traffic;
 
 impl Reading<'_> {
     pub(super) fn flights(&self) -> Vec<Flight> {

@@ -320,7 +320,6 @@ impl<'r> Reading<'r> {
         });
         let name = name.unwrap_or_else(|| format!("#{number}").into());
         let (label, gone) = (self.entry_label(&name, number), Some(why));
-        let (holds, is_old, token, timer, watches, watched) = Default::default();
-        Entry { client, number, name, label, holds, is_old, token, timer, watches, watched, gone }
+        Entry { client, number, name, label, gone, ..Entry::default() }
     }
 }

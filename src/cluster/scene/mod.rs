@@ -4,7 +4,7 @@
 //!
 //! One step of a node can make several events, such as a request's arrival and its grant. The simulator
 //! has no state between them. So until the playhead reaches the last, the scene shows the world before
-//! the whole step. A card's steps come from the compiled program, so comments change no picture.
+//! the whole step. A card's step comes from the compiled program, so comments change no picture.
 
 mod clients;
 mod clocks;

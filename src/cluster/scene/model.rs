@@ -204,7 +204,7 @@ impl Key {
 }
 
 /// An entry of a queue.
-#[derive(Debug)]
+#[derive(Default, Debug)]
 pub struct Entry {
     /// The owner.
     pub client: ProcId,
@@ -307,7 +307,7 @@ pub struct Client {
     pub belief: Belief,
     /// The lock that it thinks it holds, if that is exactly one.
     pub lock: Option<LockId>,
-    /// How its program has ended, if it has: `done`, or why its write is missing.
+    /// How its program has ended, if it has: `done`, `idle`, or why its write is missing.
     pub last_words: &'static str,
     /// The token that it sends.
     pub token: Option<Token>,
@@ -315,10 +315,8 @@ pub struct Client {
     pub version: Option<String>,
     /// The result of a statement that it is acting on: `saw seats = 1`.
     pub result: Option<String>,
-    /// Its steps, without labels and jumps, and with the values that it has read.
-    pub steps: Vec<String>,
-    /// The index of the current step.
-    pub step: Option<usize>,
+    /// Its current step, with the values that it has read.
+    pub step: Option<String>,
     /// The written line of its main program that it is in. A client that is down is in none.
     pub line: Option<usize>,
     /// What it does and for how long, if that step is work or sleep.

@@ -1,4 +1,4 @@
-//! A client's steps: its compiled program without labels and jumps, with the values that it has read.
+//! A client's current step, from its compiled program, with the values that it has read.
 
 use lockscope_core::judge::CellId;
 use lockscope_core::run::Run;
@@ -10,75 +10,77 @@ use lockscope_narrate::{cell_label, has_label, line_of};
 use crate::program::{spelled, tokens};
 use crate::tiers::Tiers;
 
-/// A client's main program at one moment.
-#[derive(Default)]
-pub(super) struct Steps {
-    pub words: Vec<String>,
-    /// The index of the current step, and the verb of its instruction.
-    pub current: Option<(usize, &'static str)>,
-    /// What the client does and for how long, if the current step is work or sleep.
-    pub timed_step: Option<(&'static str, Micros)>,
+/// The step that a client's main program is in.
+pub(super) struct Step {
+    pub words: String,
+    /// The verb of its instruction.
+    pub verb: &'static str,
+    /// What the client does and for how long, if the step is work or sleep.
+    pub timed: Option<(&'static str, Micros)>,
 }
 
-/// The steps of a client's main program. Without `cells_read`, there is only the current step.
-pub(super) fn steps(
+/// The current step of a client's main program. Without `cells_read`, it names no values.
+pub(super) fn current_step(
     run: &Run,
     tiers: &Tiers,
     world: &World<Locks>,
     node: ProcId,
     cells_read: Option<&[CellId]>,
-) -> Steps {
-    let (names, index) = (run.names(), usize::from(node.0));
-    let Some(main) = world.plan().procs[index].tasks.first() else {
-        return Steps::default();
-    };
-    let now = current_line(world, node, 0);
+) -> Option<Step> {
+    let (index, now) = (usize::from(node.0), current_line(world, node, 0)?);
     // The locals that the steps before the current one have read.
-    let mut known: Vec<(&str, i64)> = Vec::new();
-    let (mut steps, mut last) = (Steps::default(), None);
-    for line in main.lines.iter().filter(|line| is_shown(line)) {
+    let (mut known, mut last) = (Vec::new(), None);
+    for line in shown_lines(world, node) {
         // A call of a given step is one written line with many instructions.
         if last >= Some(line.source) {
             continue;
         }
         last = Some(line.source);
-        if steps.current.is_none() && now.is_some_and(|now| now <= line.source) {
-            steps.current = Some((steps.words.len(), verb(&line.instr)));
-            steps.timed_step = match line.instr {
-                // A computed length is zero in its instruction, so the card shows the line.
-                Instr::Work(Micros::ZERO) | Instr::Sleep(Micros::ZERO) => None,
-                Instr::Work(span) => Some(("working", span)),
-                Instr::Sleep(span) => Some(("sleeping", span)),
-                _ => None,
-            };
-        } else if cells_read.is_none() {
-            continue;
+        if now <= line.source {
+            let words = words_of(run, tiers, line, &known);
+            return Some(Step { words, verb: verb(&line.instr), timed: timed(&line.instr) });
         }
-        let is_past = now.is_some_and(|now| line.source < now) || world.has_ended(node);
-        let read = local_read(&line.instr, cells_read.unwrap_or(&[])).filter(|_| is_past);
-        let read =
-            read.and_then(|at| Some((&**names.locals[index].get(at)?, world.locals(node)[at])));
-        known.extend(read);
-        let words = tokens(&line.text);
-        steps.words.push(match (&line.instr, read) {
-            (Instr::Call(Op::Own(verb, _)), Some((_, value))) => format!("{verb} {value}"),
-            (_, Some((_, value))) if names.cells.len() == 1 => format!("read {value}"),
-            (_, Some((name, value))) => format!("read {name} = {value}"),
-            (Instr::Call(Op::Read { cell, .. }), _) if has_label(run, *cell) => {
-                format!("read {}", cell_label(run, *cell))
-            }
-            (Instr::Call(Op::Write { cell, .. }), _) if tiers.is_email(run, *cell) => {
-                format!("send {}", email_name(run, *cell))
-            }
-            (Instr::Call(write @ Op::Write { .. }), _) => with_values(run, write, &words, &known),
-            // A znode's path is no division.
-            (Instr::Call(Op::Own("create" | "getChildren" | "exists" | "delete", _)), _) => {
-                spelled(&words).replace(" / ", "/")
-            }
-            _ => spelled(&words),
-        });
+        if let Some(at) = cells_read.and_then(|cells| local_read(&line.instr, cells))
+            && let Some(name) = run.names().locals[index].get(at)
+        {
+            known.push((&**name, world.locals(node)[at]));
+        }
     }
-    steps
+    None
+}
+
+/// The lines of a client's main program that count as steps.
+pub(super) fn shown_lines(world: &World<Locks>, node: ProcId) -> impl Iterator<Item = &Line<Op>> {
+    let main = world.plan().procs[usize::from(node.0)].tasks.first();
+    main.into_iter().flat_map(|main| &main.lines).filter(|line| is_shown(line))
+}
+
+fn words_of(run: &Run, tiers: &Tiers, line: &Line<Op>, known: &[(&str, i64)]) -> String {
+    let words = tokens(&line.text);
+    match &line.instr {
+        Instr::Call(Op::Read { cell, .. }) if has_label(run, *cell) => {
+            format!("read {}", cell_label(run, *cell))
+        }
+        Instr::Call(Op::Write { cell, .. }) if tiers.is_email(run, *cell) => {
+            format!("send {}", email_name(run, *cell))
+        }
+        Instr::Call(write @ Op::Write { .. }) => with_values(run, write, &words, known),
+        // A znode's path is no division.
+        Instr::Call(Op::Own("create" | "getChildren" | "exists" | "delete", _)) => {
+            spelled(&words).replace(" / ", "/")
+        }
+        _ => spelled(&words),
+    }
+}
+
+fn timed(instr: &Instr<Op>) -> Option<(&'static str, Micros)> {
+    match *instr {
+        // A computed length is zero in its instruction, so the card shows the line.
+        Instr::Work(Micros::ZERO) | Instr::Sleep(Micros::ZERO) => None,
+        Instr::Work(span) => Some(("working", span)),
+        Instr::Sleep(span) => Some(("sleeping", span)),
+        _ => None,
+    }
 }
 
 fn verb(instr: &Instr<Op>) -> &'static str {

@@ -122,33 +122,18 @@ impl<'r> Reading<'r> {
     }
 
     pub(super) fn condition(&self, node: ProcId) -> Condition {
-        let world = self.world;
         let has_cut = (0..self.facts.len() as u16).any(|other| self.is_apart(node, ProcId(other)));
         let is_isolated = has_cut && peers(self.run, node).all(|other| self.is_apart(node, other));
         let apart = if has_cut { self.unseen_cuts(node) } else { Vec::new() };
+        let mut condition = Condition { is_isolated, apart, ..Condition::default() };
         if let Process::Down(how) = self.account.node(node).process {
-            let is_shut_down = how == CrashKind::Clean;
-            return Condition {
-                is_down: true,
-                is_shut_down,
-                is_isolated,
-                apart,
-                ..Condition::default()
-            };
+            return Condition { is_down: true, is_shut_down: how == CrashKind::Clean, ..condition };
         }
-        let halt = self.account.halt(node);
-        let mut tasks = self.run.names().tasks.get(usize::from(node.0)).into_iter().flatten();
-        let mut indices = 0..;
-        let paused_task = tasks.find(|_| {
-            indices.next().and_then(|task| world.task_paused_until(node, task)).is_some()
-        });
-        let mut condition = Condition {
-            is_isolated,
-            apart,
-            halt,
-            paused_task: paused_task.cloned(),
-            ..Condition::default()
-        };
+        condition.halt = self.account.halt(node);
+        let tasks = self.run.names().tasks.get(usize::from(node.0)).into_iter().flatten();
+        let paused =
+            tasks.enumerate().find(|(task, _)| self.world.task_paused_until(node, *task).is_some());
+        condition.paused_task = paused.map(|(_, name)| name.clone());
         self.read_clock(node, &mut condition);
         condition
     }

@@ -22,6 +22,7 @@ impl Reading<'_> {
         let node = server.node;
         for fact in self.facts(node) {
             let mut values = server.values.iter_mut();
+            let mut value_of = |cell| values.find(|own| own.cell == cell);
             match *fact {
                 Fact::Cell { cell, value } => {
                     let (expected, uncommitted, locked_by) = (self.expected(cell), None, None);
@@ -36,20 +37,14 @@ impl Reading<'_> {
                         locked_by,
                     });
                 }
-                Fact::Uncommitted { cell, value, client } => {
-                    if let Some(own) = values.find(|own| own.cell == cell) {
-                        own.uncommitted = Some((client, value));
-                    }
+                Fact::Uncommitted { cell, value, client } if let Some(own) = value_of(cell) => {
+                    own.uncommitted = Some((client, value));
                 }
-                Fact::Snapshot { cell, value, client } => {
-                    if let Some(own) = values.find(|own| own.cell == cell) {
-                        own.snapshots.push((client, value));
-                    }
+                Fact::Snapshot { cell, value, client } if let Some(own) = value_of(cell) => {
+                    own.snapshots.push((client, value));
                 }
-                Fact::CellLock { cell, client } => {
-                    if let Some(own) = values.find(|own| own.cell == cell) {
-                        own.locked_by = Some(client);
-                    }
+                Fact::CellLock { cell, client } if let Some(own) = value_of(cell) => {
+                    own.locked_by = Some(client);
                 }
                 _ => {}
             }

@@ -242,8 +242,7 @@ fn it_shows_a_given_step_by_its_call_and_a_programs_own_retries_as_waiting() {
         Cluster::of(Rc::new(run)).scene(moment)
     };
     let deposit = scene(teller("loop; read x; let n = deposit(x); until ok; write x = n").run());
-    assert_eq!(deposit.clients[0].steps, ["read x = 100", "let n = deposit(x)", "write x = n"]);
-    assert_eq!(deposit.clients[0].step, Some(1));
+    assert_eq!(deposit.clients[0].step.as_deref(), Some("let n = deposit(x)"));
     let case =
         tellers("loop; SET lock 1 NX PX 2000; if ok break; sleep 1s; end; work 3s; DEL lock");
     assert_eq!(scene(case.run()).clients[1].belief, Belief::Waits);

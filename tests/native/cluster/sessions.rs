@@ -97,7 +97,7 @@ fn a_card_leaves_a_line_at_the_same_event_as_the_editor() {
     for event in 0..run.record.events.len() as u32 {
         let Some((_, line)) = run.world_at(EventId(event)).source_line(client, 0) else { continue };
         let card = &cluster.scene(Moment::of_event(run, event)).clients[2];
-        let card_awaits = card.step.is_some_and(|step| card.steps[step] == "await");
+        let card_awaits = card.step.as_deref() == Some("await");
         assert_eq!(card_awaits, run.names().programs[2][0][line] == "await", "event {event}");
     }
 }
