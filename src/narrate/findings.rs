@@ -1,28 +1,14 @@
-//! Sentences for the judge's findings, either standalone or appended to an event's sentence.
+//! Sentences for the judge's findings, which follow an event's sentence or explain the verdict.
 
 use lockscope_core::judge::{
-    CellId, Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Token,
-    Work,
+    CellId, Finding, Grant, IntervalKind, Judge, LockId, Section, SectionEnd, Testimony, Work,
 };
-use lockscope_core::run::{NodeKind, Run};
+use lockscope_core::run::{NodeKind, Run, why};
 use lockscope_core::sim::{Binary, EventId, Expr, Micros, ProcId, What};
 
-use super::articles::sentence_case;
 use super::format::{and, count, one_line, ordinal, quoted, span};
 use super::narrator::Narrator;
 use super::values::{cell_label, shown_value};
-
-/// Each finding in words, with the event that shows it, in the order of the events.
-pub fn findings(run: &Run) -> Vec<(EventId, String)> {
-    let narrator = Narrator::of(run);
-    let found = run.judgement.findings.iter();
-    let mut said: Vec<_> =
-        found.map(|f| (f.event(), sentence_case(run.names(), &narrator.finding(f)))).collect();
-    said.dedup();
-    // A finding that is irrelevant under these settings is counted, but gets no sentence.
-    said.retain(|f| !f.1.is_empty());
-    said
-}
 
 /// Why the token of this event has not risen, if its server is new since the token before.
 pub fn lost_counter(run: &Run, issued: EventId) -> Option<String> {
@@ -127,15 +113,10 @@ impl Narrator<'_> {
                     Some(Testimony::Reject(op, ..)) => self.lock(op.lock),
                     _ => "the lock".into(),
                 };
-                let lags = lockscope_core::run::why::lag(self.run, event).map_or_else(
-                    String::new,
-                    |lag| {
-                        format!(
-                            " {} lags behind, so it does not know the new holder yet.",
-                            self.name(lag.server)
-                        )
-                    },
-                );
+                let lags = why::lag(self.run, event).map_or_else(String::new, |lag| {
+                    let server = self.name(lag.server);
+                    format!(" {server} lags behind, so it does not know the new holder yet.")
+                });
                 Some(format!("{holder} is rejected even though it holds {lock}.{lags}"))
             }
             Finding::Torn { section, .. } => Some(self.torn(*section, event)),
@@ -159,37 +140,6 @@ impl Narrator<'_> {
         }
     }
 
-    /// A finding as a sentence that stands on its own.
-    fn finding(&self, finding: &Finding) -> String {
-        let noun = self.run.names().wording.lock;
-        let event = finding.event();
-        let (me, operation) = (self.actor(event), self.named(event));
-        match finding {
-            Finding::StaleAccepted { .. } => format!("{me} accepted {operation}."),
-            Finding::StaleRejected { .. } => format!("{me} rejected {operation}."),
-            Finding::LegitRejected { .. } => {
-                format!("{me} rejected {operation} although that client held the {noun}.")
-            }
-            Finding::Outlived { grant, .. } => {
-                format!("{operation} arrived too late. {}", self.outlived(*grant, event))
-            }
-            Finding::LostUpdate { lost, .. } if self.is_accepted(*lost) => {
-                format!("{operation} overwrote {}.", self.overwritten(event, *lost))
-            }
-            Finding::Overlap { lock, from, to, clients, .. } => {
-                let clients: Vec<String> = clients.iter().map(|c| self.name(*c)).collect();
-                let (who, lock, lasted) = (and(&clients), self.lock(*lock), span(to.since(*from)));
-                format!("{who} thought they held {lock} at the same time for {lasted}.")
-            }
-            Finding::DoubleGrant { .. } => {
-                let (who, lock) = (self.holder_name(Grant(event)), self.lock_of(Grant(event)));
-                let still = self.double_grant(event).unwrap_or_default();
-                format!("{who} got {lock} too early. {still}")
-            }
-            _ => self.consequence(finding, false).unwrap_or_default(),
-        }
-    }
-
     /// Describes an operation, and calls it stale if it was.
     pub fn named(&self, event: EventId) -> String {
         self.operation(event, self.is_stale(event)).unwrap_or_else(|| "an operation".into())
@@ -203,12 +153,6 @@ impl Narrator<'_> {
     /// The client that received a grant.
     pub fn holder(&self, grant: Grant) -> Option<ProcId> {
         lockscope_core::run::event::grantee(&self.run.record, grant)
-    }
-
-    fn lock_of(&self, grant: Grant) -> String {
-        let event = self.run.record.event(grant.0);
-        let lock = lockscope_core::run::event::lock(&self.run.record, grant.0, event);
-        self.lock(lock.unwrap_or(LockId(0)))
     }
 
     fn why_stale(&self, event: EventId) -> Option<String> {
@@ -499,9 +443,8 @@ impl Narrator<'_> {
             self.judged.intervals.iter().filter(|i| {
                 i.kind == IntervalKind::Truth && i.lock == own.lock && i.grant != grant
             });
-        let has = |i: &lockscope_core::judge::Interval| self.token_at(i.grant, event);
         let wrong = truths.find_map(|i| {
-            let other: Token = has(i)?;
+            let other = self.token_at(i.grant, event)?;
             let low = i.ordinal < own.ordinal && token <= other;
             let high = i.ordinal > own.ordinal && token >= other;
             (low || high).then_some((i, other, low))

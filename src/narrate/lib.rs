@@ -62,7 +62,7 @@ pub use csv::csv_field;
 pub use edit::{edit_sentence, edit_text};
 pub use evidence::{Evidence, EvidenceRow};
 pub use exhaustive::{bounds, without_pause};
-pub use findings::{findings, lost_counter};
+pub use findings::lost_counter;
 pub use format::{
     amount, carried, change, figure, isolated, moment, named_token, ordinal, span, stopped, tally,
 };

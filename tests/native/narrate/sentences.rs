@@ -253,9 +253,6 @@ fn every_event_of_any_run_has_a_sentence_and_every_kind_is_told() {
             assert!(reads_well(&sentence), "{sentence:?} for {what:?}");
             told.insert(event::kind(run.record.event(id)));
         }
-        for (_, finding) in narrate::findings(&run) {
-            assert!(reads_well(&finding), "{finding:?}");
-        }
         let headline = narrate::headline(&run);
         let said = format!("{} {}", headline.word, headline.rest);
         assert!(reads_well(&said), "{said:?}");
