@@ -15,7 +15,7 @@ use super::format::{count, span, tally};
 use super::narrator::Narrator;
 use super::result::{Ending, Headline, result};
 use crate::account::Severity;
-use crate::articles::sentence_case;
+use crate::articles::{inside_sentence, sentence_case};
 
 /// A kind of fault in the plural: `lost messages`.
 pub fn kind_name(kind: Kind) -> &'static str {
@@ -55,9 +55,7 @@ pub fn clause(run: &Run, fault: &AttackFault) -> Option<String> {
     let (names, edits) = (run.names(), run.compiled.edits.get(fault.edits.clone())?);
     let first = edits.first()?;
     let text = |template: &str| edit_text(names, first, template);
-    let sentence = edit_sentence(names, first);
-    let plain = sentence.trim_end_matches('.');
-    let plain = plain.strip_prefix("The ").map_or(plain.into(), |rest| format!("the {rest}"));
+    let plain = inside_sentence(edit_sentence(names, first).trim_end_matches('.'));
     Some(match (fault.kind, edits.get(1)) {
         (Kind::LateStart, _) => text("{node} starts {span} late"),
         (Kind::Drop, _) => format!("{} is lost", message(run, first)?),

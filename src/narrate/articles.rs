@@ -54,6 +54,11 @@ pub(super) fn plural_possessives(text: &str, ending: &str) -> String {
     mended
 }
 
+/// Lowers a sentence's opening article, so that it can continue another sentence.
+pub(super) fn inside_sentence(text: &str) -> String {
+    text.strip_prefix("The ").map_or_else(|| text.into(), |rest| format!("the {rest}"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -4,13 +4,13 @@ use lockscope_core::judge::{
     Finding, IntervalKind, Judgement, Mode, Rejection, Section, Stall, Testimony, Verdict,
 };
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Event, EventId, Micros, ProcId, sort};
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, Set};
 
 use super::account::{Severity, Tone};
 use super::articles::sentence_case;
 use super::cause::{Cause, LossKind};
 use super::evidence::Evidence;
-use super::format::{and, count, quoted, span, times};
+use super::format::{count, quoted, span, times};
 use super::headline_clauses::{VERSION_RULE, in_total};
 use super::narrator::Narrator;
 use super::result::{Ending, Headline, result, result_at};
@@ -158,16 +158,19 @@ impl Narrator<'_> {
         self.judged.findings.iter().find_map(pick)
     }
 
+    fn first_event(&self, is_wanted: fn(&Finding) -> bool) -> Option<EventId> {
+        self.judged.findings.iter().find(|finding| is_wanted(finding)).map(Finding::event)
+    }
+
     /// Why the run ended before all programs had finished, if it did.
     fn ended_early(&self) -> Option<String> {
         let run = self.run;
-        let who: Vec<String> = run.cut_off.iter().map(|p| self.name(*p)).collect();
-        let (clients, end) = (and(&who), span(run.end));
+        let (clients, end) = (self.names(run.cut_off.iter()), span(run.end));
         match run.limit() {
             Some((limit, node)) => {
                 Some(format!(" The run stopped at {end} because {}.", self.limited(limit, node)))
             }
-            None if who.is_empty() => None,
+            None if run.cut_off.is_empty() => None,
             None if run.stuck => Some(format!(" The run got stuck before {clients} could finish.")),
             None => Some(format!(" The run stopped at {end}, before {clients} had finished.")),
         }
@@ -175,27 +178,18 @@ impl Narrator<'_> {
 
     /// Describes any overlap of holders.
     fn overlap(&self) -> Option<String> {
-        let mut who: Vec<ProcId> = Vec::new();
-        let mut locks = Vec::new();
-        let mut spans = 0;
-        for finding in &self.judged.findings {
-            if let Finding::Overlap { lock, clients, .. } = finding {
-                who.extend(clients);
-                locks.push(*lock);
-                spans += 1;
-            }
-        }
-        sort(&mut who);
-        who.dedup();
-        sort(&mut locks);
-        locks.dedup();
-        let lock = match locks[..] {
-            [] => return None,
-            [one] => self.lock(one),
-            _ => format!("A {}", self.run.names().wording.lock),
+        let overlaps = Vec::from_iter(self.judged.findings.iter().filter_map(|f| match f {
+            Finding::Overlap { lock, clients, .. } => Some((*lock, clients)),
+            _ => None,
+        }));
+        let (first, _) = *overlaps.first()?;
+        let who = Set::from_iter(overlaps.iter().flat_map(|(_, clients)| *clients).copied());
+        let lock = match overlaps.iter().all(|(lock, _)| *lock == first) {
+            true => self.lock(first),
+            false => format!("A {}", self.run.names().wording.lock),
         };
         let total = span(Micros(self.judged.verdict.overlap_us));
-        let together = if spans > 1 { " in total" } else { "" };
+        let together = if overlaps.len() > 1 { " in total" } else { "" };
         let at_once = self.most_at_once().min(who.len());
         let up_to = if at_once > 2 { "up to " } else { "" };
         let involved = match at_once < who.len() {
@@ -244,16 +238,9 @@ impl Narrator<'_> {
 
     /// Describes the first accepted stale write.
     fn stale_and_accepted(&self) -> Option<String> {
-        let event = self.find(|f| match f {
-            Finding::StaleAccepted { event } => Some(*event),
-            _ => None,
-        })?;
-        Some(self.was_accepted(event) + &self.circumstances(event))
-    }
-
-    /// `The storage accepted Client A's stale write (x = 1).`
-    fn was_accepted(&self, event: EventId) -> String {
-        format!("{} accepted {}.", self.actor(event), self.named(event))
+        let event = self.first_event(|f| matches!(f, Finding::StaleAccepted { .. }))?;
+        let (resource, operation) = (self.actor(event), self.named(event));
+        Some(format!("{resource} accepted {operation}.{}", self.circumstances(event)))
     }
 
     /// Gives the reason, if the event is a rejection.
@@ -359,10 +346,7 @@ impl Narrator<'_> {
     }
 
     fn fenced(&self) -> Option<String> {
-        let event = self.find(|f| match f {
-            Finding::StaleRejected { event } => Some(*event),
-            _ => None,
-        })?;
+        let event = self.first_event(|f| matches!(f, Finding::StaleRejected { .. }))?;
         let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
             return None;
         };
@@ -374,10 +358,7 @@ impl Narrator<'_> {
     }
 
     fn rejected_holder(&self) -> Option<String> {
-        let event = self.find(|f| match f {
-            Finding::LegitRejected { event } => Some(*event),
-            _ => None,
-        })?;
+        let event = self.first_event(|f| matches!(f, Finding::LegitRejected { .. }))?;
         let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
             return None;
         };
@@ -425,14 +406,14 @@ impl Narrator<'_> {
     fn calm(&self, v: &Verdict) -> String {
         if v.stalled > 0 {
             let stalled = &self.judged.stalled;
-            let who: Vec<String> = stalled.iter().map(|s| self.name(s.0)).collect();
-            let wait = match (self.tells_all(), who.len()) {
+            let who = self.names(stalled.iter().map(|s| &s.0));
+            let wait = match (self.tells_all(), stalled.len()) {
                 (true, 1) => "was still waiting at the end",
                 (true, _) => "were still waiting at the end",
                 (false, 1) => "is still waiting",
                 (false, _) => "are still waiting",
             };
-            let what = self.unharmed_but(&format!("{} {wait}", and(&who)));
+            let what = self.unharmed_but(&format!("{who} {wait}"));
             return paragraph(&[Some(what), self.why_stalled(), self.checked()]);
         }
         if !self.uses_locks() {

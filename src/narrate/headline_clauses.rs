@@ -5,7 +5,7 @@ use lockscope_core::judge::{
 };
 use lockscope_core::run::Run;
 use lockscope_core::run::event::is_overwrite;
-use lockscope_core::sim::{EventId, Micros, What};
+use lockscope_core::sim::{EventId, Micros, Set, What};
 
 use super::format::{and, count, span};
 use super::narrator::Narrator;
@@ -147,10 +147,7 @@ impl Narrator<'_> {
             open.push(one);
             let here = || open.iter().filter(|i| i.lock == one.lock);
             if here().any(|i| i.mode == Mode::Exclusive) {
-                let mut who: Vec<_> = here().map(|i| i.client).collect();
-                lockscope_core::sim::sort(&mut who);
-                who.dedup();
-                most = most.max(who.len());
+                most = most.max(Set::from_iter(here().map(|i| i.client)).len());
             }
         }
         most

@@ -12,6 +12,7 @@ use lockscope_core::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece, TableRo
 
 use super::format::{change, hex, moment, one_line, span, stopped};
 use super::narrator::Narrator;
+use super::perspective::reading;
 
 /// The key of the row that shows the state of a client's main program.
 pub const PROGRAM: &str = "program";
@@ -92,8 +93,8 @@ fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
     let (clocks, now) = (world.clocks(node), world.now());
     let shown = |kind: ClockKind| {
         let clock = clocks.get(kind);
-        let (reading, rate, stopped) = (clock.read(now), clock.rate(), clock.is_stopped());
-        let ahead = reading.0.saturating_sub_unsigned(now.0);
+        let (read, rate, stopped) = (clock.read(now), clock.rate(), clock.is_stopped());
+        let ahead = read.0.saturating_sub_unsigned(now.0);
         let off = match ahead {
             0 => String::new(),
             us => {
@@ -106,8 +107,7 @@ fn clocks(world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
             (false, true) => String::new(),
             (false, false) => format!(", runs at {rate} speed"),
         };
-        let sign = if reading.0 < 0 { "-" } else { "" };
-        let what = format!("{sign}{}{off}{runs}", moment(Micros(reading.0.unsigned_abs())));
+        let what = format!("{}{off}{runs}", reading(read));
         (!off.is_empty() || !runs.is_empty()).then_some(what)
     };
     let [wall, mono, boot] = [ClockKind::Wall, ClockKind::Mono, ClockKind::Boot].map(shown);
@@ -208,21 +208,19 @@ impl Narrator<'_> {
 
     /// The position of a client's main program.
     fn place(&self, world: &World<Locks>, client: ProcId) -> String {
-        let task = world.task(client, 0);
+        if world.is_down(client) {
+            return "down".into();
+        }
         let line = |pc: Pc| {
             let program = self.run.names().programs.get(usize::from(client.0))?.first()?;
             Some(format!("at {}", one_line(program.get(pc)?.trim())))
         };
-        let here = match task {
-            _ if world.is_down(client) => None,
-            Some((TaskState::Idle | TaskState::Ended, _)) | None => None,
+        let here = match world.task(client, 0) {
+            Some((TaskState::Idle, _)) => return "not started".into(),
+            Some((TaskState::Ended, _)) | None => None,
             Some((state, next)) => line_of(state, next).and_then(line),
         };
-        here.unwrap_or_else(|| match task {
-            _ if world.is_down(client) => "down".into(),
-            Some((TaskState::Idle, _)) => "not started".into(),
-            _ => "finished".into(),
-        })
+        here.unwrap_or_else(|| "finished".into())
     }
 
     /// Lists clients as ranges, with the common prefix once: `Client 1, 4 to 9`.
@@ -298,10 +296,7 @@ impl Narrator<'_> {
         state: &TaskState,
         pc: Pc,
     ) -> String {
-        let on_its_clock = |at: Local| {
-            let sign = if at.0 < 0 { "-" } else { "" };
-            format!("until {sign}{} by its own clock", moment(Micros(at.0.unsigned_abs())))
-        };
+        let on_its_clock = |at: Local| format!("until {} by its own clock", reading(at));
         match state {
             TaskState::Idle => "has not started".into(),
             TaskState::Ended => "has finished".into(),

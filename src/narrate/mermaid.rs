@@ -13,7 +13,7 @@ use lockscope_core::sim::{CrashKind, EventId, Halt, Micros, MsgId, ProcId, Table
 use lockscope_core::systems::Mechanism;
 
 use super::articles::sentence_case;
-use super::format::{and, capital, count, one_line, span};
+use super::format::{capital, count, one_line, span};
 use super::narrator::Narrator;
 use super::values::cell_label;
 
@@ -157,18 +157,17 @@ impl<'r> MermaidWriter<'r> {
             [one] => id(one),
             [first, .., last] => format!("{},{}", id(first), id(last)),
         };
-        self.lines.push(MermaidLine::Note(format!(
-            "Note over {place}: {}",
-            escape(&sentence_case(self.narrator.run.names(), text))
-        )));
+        self.remark(&format!("Note over {place}"), text);
     }
 
     fn self_arrow(&mut self, node: ProcId, text: &str) {
-        let id = id(node);
-        self.lines.push(MermaidLine::Note(format!(
-            "{id}->>{id}: {}",
-            escape(&sentence_case(self.narrator.run.names(), text))
-        )));
+        self.remark(&format!("{0}->>{0}", id(node)), text);
+    }
+
+    /// Adds a line that is never folded into a loop.
+    fn remark(&mut self, head: &str, text: &str) {
+        let text = escape(&sentence_case(self.narrator.run.names(), text));
+        self.lines.push(MermaidLine::Note(format!("{head}: {text}")));
     }
 
     fn event(&mut self, id: EventId) {
@@ -227,23 +226,14 @@ impl<'r> MermaidWriter<'r> {
         match note {
             Testimony::Free(_, TruthEnd::Released) => {}
             Testimony::Free(grant, TruthEnd::Expired(_)) => {
-                let who = self
-                    .narrator
-                    .holder(*grant)
-                    .map_or_else(String::new, |p| self.narrator.name(p));
+                let holder = self.narrator.holder(*grant);
+                let who = holder.map_or_else(String::new, |p| self.narrator.name(p));
                 let (what, token) = (&self.thing, self.narrator.bracket(*grant, id));
                 self.self_arrow(node, &format!("{who}'s {what} expires{token}"));
             }
             Testimony::Free(..) => {
                 let text = super::sentence(self.narrator.run, id);
                 self.self_arrow(node, text.trim_end_matches('.'));
-            }
-            Testimony::Hand(..)
-            | Testimony::Admit(..)
-            | Testimony::Void(..)
-            | Testimony::Lead(_)
-            | Testimony::Evict(_) => {
-                self.plain(id, &[node]);
             }
             Testimony::Own(own) if own.spec.weight > Weight::Detail => self.plain(id, &[node]),
             Testimony::Believe(..) => self.overlap(id),
@@ -252,7 +242,12 @@ impl<'r> MermaidWriter<'r> {
                 self.note(&[node], &format!("Logged by {yes} of {of}"));
             }
             Testimony::Stand(_) if is_at_the_start(self.narrator.run, id) => {}
-            Testimony::Stand(_)
+            Testimony::Hand(..)
+            | Testimony::Admit(..)
+            | Testimony::Void(..)
+            | Testimony::Lead(_)
+            | Testimony::Evict(_)
+            | Testimony::Stand(_)
             | Testimony::Lapse { .. }
             | Testimony::Session(SessionState::Unsure | SessionState::Over) => {
                 self.plain(id, &[node]);
@@ -280,7 +275,6 @@ impl<'r> MermaidWriter<'r> {
     }
 
     fn overlap(&mut self, id: EventId) {
-        let run = self.narrator.run;
         let found = self.narrator.found_at(id).iter().find_map(|f| match f {
             Finding::Overlap { lock, from, to, .. } => Some((*lock, to.since(*from))),
             _ => None,
@@ -291,9 +285,11 @@ impl<'r> MermaidWriter<'r> {
             believers.filter(|i| i.ended != Some(id)).map(|i| i.client).collect();
         sort(&mut who);
         who.dedup();
-        let labels: Vec<String> = who.iter().map(|p| self.narrator.name(*p)).collect();
-        let many = if who.len() == 2 { "Both".to_string() } else { capital(&count(who.len())) };
-        let both = if run.names().nodes.len() > 2 && who.len() > 2 { and(&labels) } else { many };
+        let both = match who.len() {
+            2 => "Both".into(),
+            3.. => self.narrator.names(who.iter()),
+            few => capital(&count(few)),
+        };
         let lock = self.narrator.lock(lock);
         self.note(&who, &format!("{both} think they hold {lock} for {}", span(d)));
     }
@@ -323,10 +319,9 @@ impl<'r> MermaidWriter<'r> {
             })
             .collect();
         let names = self.narrator.run.names();
-        let is_resource =
-            names.nodes.get(usize::from(node.0)).is_some_and(|n| n.kind == NodeKind::Resource);
         let resource = names.of_kind(NodeKind::Resource).next();
-        let place = if is_resource { node } else { resource.unwrap_or(node) };
+        let place =
+            resource.filter(|_| names.node(node).kind != NodeKind::Resource).unwrap_or(node);
         for text in texts {
             self.note(&[place], text.trim_end_matches('.'));
         }
@@ -438,14 +433,10 @@ impl<'r> MermaidWriter<'r> {
             Testimony::Write(op, write) => {
                 let what = self.narrator.assignment(op, write.value);
                 let late = self.late.contains(&msg);
-                let token = match op.token {
-                    Some(token) if late => {
-                        format!(" with stale token {}", self.narrator.figure(token))
-                    }
-                    Some(token) => format!(" with token {}", self.narrator.figure(token)),
-                    None => String::new(),
-                };
-                Some(format!("{} {what}{token}", if late { "Delayed write" } else { "Write" }))
+                let (write, stale) = if late { ("Delayed write", "stale ") } else { ("Write", "") };
+                let token =
+                    op.token.map(|t| format!(" with {stale}token {}", self.narrator.figure(t)));
+                Some(format!("{write} {what}{}", token.unwrap_or_default()))
             }
             _ => None,
         }

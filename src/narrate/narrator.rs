@@ -11,7 +11,7 @@ use lockscope_core::systems::Mechanism;
 
 use super::account::{Account, Moment};
 use super::articles::with_article;
-use super::format::{figure, one_line, quoted, span};
+use super::format::{and, figure, one_line, quoted, span};
 use super::values::{cell_label, shown_value};
 
 /// The narrator, which looks up facts in a run. It only borrows data, so creating one per sentence
@@ -68,6 +68,11 @@ impl<'r> Narrator<'r> {
     /// A node's name in a sentence: `the lock service`.
     pub fn name(&self, node: ProcId) -> String {
         with_article(&self.label(node))
+    }
+
+    /// The names of several nodes, as in "Client A and Client B".
+    pub fn names<'n>(&self, nodes: impl Iterator<Item = &'n ProcId>) -> String {
+        and(&Vec::from_iter(nodes.map(|node| self.name(*node))))
     }
 
     /// The name of the node at which an event happens.
@@ -152,7 +157,12 @@ impl<'r> Narrator<'r> {
 
     /// ` (token 41)`, or nothing for a grant that has no token at that event.
     pub fn bracket(&self, grant: Grant, id: EventId) -> String {
-        self.token_at(grant, id).map_or_else(String::new, |t| format!(" ({})", self.token(t)))
+        self.in_brackets(self.token_at(grant, id))
+    }
+
+    /// The token in brackets after a space, or nothing without a token.
+    pub fn in_brackets(&self, token: Option<Token>) -> String {
+        token.map_or_else(String::new, |token| format!(" ({})", self.token(token)))
     }
 
     /// The events up to this one, the latest first.
@@ -245,11 +255,6 @@ impl<'r> Narrator<'r> {
                 && i.began < id
         });
         newer.max_by_key(|i| i.ordinal)
-    }
-
-    /// The value of a setting at an event, edits included.
-    pub fn setting(&self, key: &str, id: EventId) -> String {
-        self.run.setting(key, id)
     }
 
     /// `balance = 90`.

@@ -60,8 +60,7 @@ pub fn message_words(run: &Run, msg: MsgId) -> String {
 /// Whether an event belongs in the node's own log. Bookkeeping events do not.
 pub fn worth_telling(run: &Run, seen: &Observation) -> bool {
     match seen.what {
-        ObservationKind::Got(_) | ObservationKind::Gone(_) => true,
-        ObservationKind::Sent(_) => true,
+        ObservationKind::Got(_) | ObservationKind::Gone(_) | ObservationKind::Sent(_) => true,
         ObservationKind::Did => event::weight(run.record.event(seen.event)) > event::Weight::Detail,
     }
 }
@@ -71,28 +70,22 @@ pub fn own_report(run: &Run, eyes: &Perspective, last: Option<EventId>) -> NodeR
     let narrator = Narrator::of(run);
     let node = eyes.node;
     let title = format!("{} knows", narrator.label(node));
-    let lines = match eyes.until(run, last).last() {
-        Some(seen) => {
-            let (world, at) = as_it_was(run, eyes, seen, last);
-            let mut lines = vec![("its clock".to_string(), reading(at))];
-            lines.extend(narrator.own_lines(&world, node));
-            lines
-        }
-        None => Vec::new(),
-    };
+    let mut lines = Vec::new();
+    if let Some((world, at)) = as_it_was(run, eyes, last) {
+        lines.push(("its clock".to_string(), reading(at)));
+        lines.extend(narrator.own_lines(&world, node));
+    }
     NodeReport { node, title, lines, seats: Vec::new() }
 }
 
 /// The node's clock reading when it last ran.
 pub fn own_time(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Option<Local> {
-    let seen = eyes.until(run, last).last()?;
-    Some(as_it_was(run, eyes, seen, last).1)
+    as_it_was(run, eyes, last).map(|(_, at)| at)
 }
 
 /// The world when the node last ran. `None` if the node is down.
 pub fn own_world(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Option<World<Locks>> {
-    let seen = eyes.until(run, last).last()?;
-    Some(as_it_was(run, eyes, seen, last).0)
+    as_it_was(run, eyes, last).map(|(world, _)| world)
 }
 
 /// The world as the node last saw it. A stopped node observes nothing, so its time does not
@@ -100,16 +93,16 @@ pub fn own_world(run: &Run, eyes: &Perspective, last: Option<EventId>) -> Option
 fn as_it_was(
     run: &Run,
     eyes: &Perspective,
-    seen: &Observation,
     last: Option<EventId>,
-) -> (World<Locks>, Local) {
+) -> Option<(World<Locks>, Local)> {
+    let seen = eyes.until(run, last).last()?;
     let now = last.unwrap_or(seen.since).max(seen.since);
     let mut world = run.world_at(now);
     if world.halt(eyes.node).is_some() {
         world = run.world_at(seen.since);
     }
     let at = world.clocks(eyes.node).mono.read(world.now());
-    (world, at)
+    Some((world, at))
 }
 
 impl Narrator<'_> {
@@ -272,11 +265,12 @@ impl Narrator<'_> {
     /// The inspector rows that the node itself knows. A node cannot see pauses and cuts.
     fn own_lines(&self, world: &World<Locks>, node: ProcId) -> Vec<(String, String)> {
         let mut lines = self.doing(world, node, true);
+        let mono = world.clocks(node).mono;
+        let now = mono.read(world.now());
         for fact in world.facts(node) {
             let line = match &fact {
                 Fact::Ring { lock, until: Some(until), .. } => {
-                    let mono = world.clocks(node).mono;
-                    let (at, now) = (mono.read(*until), mono.read(world.now()));
+                    let at = mono.read(*until);
                     let value = match now.until(at) {
                         Micros::ZERO => "passed".to_string(),
                         left => format!("{}, {} left", reading(at), span(left)),
@@ -286,11 +280,9 @@ impl Narrator<'_> {
                 Fact::Session { client, which, until: Some(until), span: of, rounded }
                     if *which != UNNUMBERED =>
                 {
-                    let mono = world.clocks(node).mono;
-                    let (at, now) = (mono.read(*until), mono.read(world.now()));
-                    let left = now.until(at);
+                    let at = mono.read(*until);
                     let key = self.session_of(*client, *which, last_of(world));
-                    self.session_row(key, (reading(at), left), (*of, *rounded))
+                    self.session_row(key, (reading(at), now.until(at)), (*of, *rounded))
                 }
                 fact => {
                     lines.extend(self.fact_rows(world, fact));

@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Finding, Interval, IntervalKind, LockId, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::{Event, EventId, Micros, ProcId, What, sort};
+use lockscope_core::sim::{Event, EventId, Micros, ProcId, Set, What, sort};
 
 use super::format::{and, capital};
 use super::narrator::Narrator;
@@ -67,9 +67,7 @@ impl Narrator<'_> {
         let locks = (0..self.run.names().locks.len() as u16).map(LockId);
         let parts: Vec<String> = locks.filter_map(|lock| self.standing(lock, id)).collect();
         match parts.len() {
-            0 if self.run.names().locks.len() > 1 => {
-                format!("All {}s are free", self.run.names().wording.lock)
-            }
+            0 if self.run.names().locks.len() > 1 => format!("All {noun}s are free"),
             0 => format!("The {noun} is free"),
             _ => capital(&parts.join("; ")),
         }
@@ -79,33 +77,25 @@ impl Narrator<'_> {
         let name = self.lock(lock);
         let together = self.together(lock, id);
         if !together.is_empty() {
-            let labels: Vec<String> = together.iter().map(|p| self.name(*p)).collect();
-            let word = if labels.len() == 2 { "both" } else { "all" };
-            return Some(format!("{} {word} think they hold {name}", and(&labels)));
+            let word = if together.len() == 2 { "both" } else { "all" };
+            return Some(format!("{} {word} think they hold {name}", self.names(together.iter())));
         }
         let holds = |i: &Interval| {
-            let token = i.token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
-            format!("{} holds {name}{token}", self.name(i.client))
+            format!("{} holds {name}{}", self.name(i.client), self.in_brackets(i.token))
         };
         let holders = Vec::from_iter(self.holders(lock, id).into_iter().map(holds));
         (!holders.is_empty()).then(|| and(&holders))
     }
 
     /// The clients with conflicting beliefs at an event.
-    fn together(&self, lock: LockId, id: EventId) -> Vec<ProcId> {
+    fn together(&self, lock: LockId, id: EventId) -> Set<ProcId> {
         let at = self.run.record.event(id).at;
-        let mut who = Vec::new();
-        for finding in &self.judged.findings {
-            if let Finding::Overlap { event, lock: of, to, clients, .. } = finding
-                && *of == lock
-                && *event <= id
-                && at < *to
-            {
-                who.extend(clients);
+        let overlaps = self.judged.findings.iter().filter_map(|finding| match finding {
+            Finding::Overlap { event, lock: of, to, clients, .. } => {
+                (*of == lock && *event <= id && at < *to).then_some(clients)
             }
-        }
-        sort(&mut who);
-        who.dedup();
-        who
+            _ => None,
+        });
+        overlaps.flatten().copied().collect()
     }
 }

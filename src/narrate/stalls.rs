@@ -5,7 +5,6 @@ use lockscope_core::sim::{Instr, ProcId, sort};
 use lockscope_core::systems::Op;
 
 use crate::account::{Hold, Tenure};
-use crate::format::and;
 use crate::narrator::Narrator;
 use crate::result::Ending;
 
@@ -14,19 +13,15 @@ impl Narrator<'_> {
     pub(super) fn who_is_stalled(&self, ending: Ending) -> Option<String> {
         let (Ending::NoHolder(how) | Ending::Stalled(how)) = ending else { return None };
         let stalled = self.judged.stalled.iter().filter(|stalled| stalled.1 == how);
-        let all: Vec<String> = stalled.map(|stalled| self.name(stalled.0)).collect();
-        let who = and(&all);
+        let who = self.names(stalled.map(|stalled| &stalled.0));
         Some(match how {
             _ if ending == Ending::NoHolder(how) => format!("{who} failed to get the lock"),
-            Stall::Deadlocked => match self.deadlock() {
-                Some(cycle) => cycle,
-                None => format!("{who} could not go on"),
-            },
+            Stall::Deadlocked if let Some(cycle) = self.deadlock() => cycle,
             Stall::InVain => format!("{who} kept looping without getting any further"),
             Stall::Retired => {
                 format!("{who} stopped leading for good, and no other client does the work")
             }
-            Stall::Outage | Stall::Waits => format!("{who} could not go on"),
+            Stall::Deadlocked | Stall::Outage | Stall::Waits => format!("{who} could not go on"),
             Stall::Victim => {
                 format!(
                     "{} ended a deadlock with a rollback, and {who} never tried again",
@@ -49,7 +44,7 @@ impl Narrator<'_> {
             cycle.retain(|client| self.has_open_transaction(*client));
         }
         sort(&mut cycle);
-        let who = and(&Vec::from_iter(cycle.iter().map(|client| self.name(*client))));
+        let who = self.names(cycle.iter());
         Some(match cycle[..] {
             // A client whose program does its own retries is not blocked. Its request just happened
             // to be in flight when the run ended.

@@ -3,7 +3,7 @@
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, ProcId};
-use lockscope_core::systems::{Activity, Registry, Step};
+use lockscope_core::systems::{Activity, Step};
 
 use super::account::{Account, Moment, Progress};
 use super::short_names::name_in_sentence;
@@ -22,9 +22,8 @@ impl Algorithm {
     pub fn of(run: &Run) -> Algorithm {
         let compiled = &run.compiled;
         let has = |verb| run.names().verbs.iter().flatten().any(|task| task.contains(&verb));
-        let system = Registry::standard().find(&compiled.scenario.system);
         let system =
-            system.filter(|_| (has("acquire") || has("enter")) && !compiled.scenario.typed);
+            run.system().filter(|_| (has("acquire") || has("enter")) && !compiled.scenario.typed);
         let mut steps = system.map_or_else(Vec::new, |system| system.steps(&compiled.settings));
         steps.retain(|step| match step.activity {
             Activity::List => has("acquire") || has("list"),

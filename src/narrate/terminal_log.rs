@@ -37,9 +37,7 @@ pub fn folded_log(run: &Run) -> String {
 /// The events and grants of `folded_log`, for a run that a problem's goals judge.
 pub fn log_without_verdict(run: &Run) -> String {
     let all = lines(run);
-    let shown = if all.len() > LONG { folded(all) } else { all };
-    let rows = Vec::from_iter(shown.into_iter().map(|line| line.row));
-    let mut text = table(&rows, &[Align::Right, Align::Left, Align::Left], "");
+    let mut text = log_table(if all.len() > LONG { folded(all) } else { all });
     section(&mut text, "Holders", &table(&shortened(grants(run)), &[Align::Left; 5], "  "));
     text
 }
@@ -54,8 +52,7 @@ const LEAST_FOLDED: usize = 4;
 const GRANTS_AT_EACH_END: usize = 10;
 
 fn written(run: &Run, lines: Vec<LogLine>, grants: Vec<Vec<String>>, note: &str) -> String {
-    let rows: Vec<Vec<String>> = lines.into_iter().map(|line| line.row).collect();
-    let mut text = table(&rows, &[Align::Right, Align::Left, Align::Left], "");
+    let mut text = log_table(lines);
     let (headline, evidence) = explained(run);
     let _ = write!(text, "\n{} {}\n", headline.word, headline.rest);
     section(&mut text, "Executed lines", &evidence.text());
@@ -118,7 +115,11 @@ struct LogLine {
 
 /// The log alone.
 pub(super) fn event_table(run: &Run) -> String {
-    let rows: Vec<Vec<String>> = lines(run).into_iter().map(|line| line.row).collect();
+    log_table(lines(run))
+}
+
+fn log_table(lines: Vec<LogLine>) -> String {
+    let rows = Vec::from_iter(lines.into_iter().map(|line| line.row));
     table(&rows, &[Align::Right, Align::Left, Align::Left], "")
 }
 

@@ -316,12 +316,10 @@ impl Narrator<'_> {
 
     /// Explains the wait of a client that watches its predecessor in the queue.
     pub fn in_line(&self, world: &World<Locks>, node: ProcId, last: EventId) -> Option<Missing> {
-        let facts = world.facts(node).into_iter();
-        let mut of = facts.filter_map(|fact| match fact {
+        let of = world.facts(node).into_iter().find_map(|fact| match fact {
             Fact::Watch { watcher, of } if watcher == node => Some(of),
             _ => None,
-        });
-        let of = of.next()?;
+        })?;
         let asked = self.previous(node, last, |what| {
             matches!(what, What::Send(_, Some(Testimony::Ask { ask: Ask::Watch, .. })))
         })?;
@@ -416,20 +414,20 @@ impl Narrator<'_> {
         let queue = facts.iter().find_map(|fact| match fact {
             Fact::Queue { lock: of, waiting } if *of == lock => {
                 let place = waiting.iter().position(|p| *p == node)?;
-                Some(waiting[..place].iter().map(|p| self.name(*p)).collect::<Vec<_>>())
+                Some(&waiting[..place])
             }
             _ => None,
         });
         let because = self.holders(lock, last).iter().find(|i| i.client != node).map(|i| i.began);
         let events = self.run.record.events.iter().enumerate().skip(last.0 as usize + 1);
-        let later = events.map(|(i, e)| (EventId(i as u32), e));
+        let mut later = events.map(|(i, e)| (EventId(i as u32), e));
         let decides = match &queue {
             Some(before) => {
                 if !before.is_empty() {
                     let is = if before.len() == 1 { "is" } else { "are" };
-                    holders.push_str(&format!(" {} {is} ahead of {me} in the queue.", and(before)));
+                    let who = self.names(before.iter());
+                    holders.push_str(&format!(" {who} {is} ahead of {me} in the queue."));
                 }
-                let mut later = later;
                 later.find_map(|(id, e)| match e.note()? {
                     Testimony::Free(..) if event::lock(&self.run.record, id, e) == Some(lock) => {
                         Some(id)
@@ -439,7 +437,6 @@ impl Narrator<'_> {
             }
             // The service has not queued the client, so the client must retry.
             None => {
-                let mut later = later;
                 let again = later.find(|(_, e)| {
                     let asks = matches!(e.note(), Some(Testimony::Ask { ask: Ask::Acquire, .. }));
                     e.node == node && asks
@@ -471,8 +468,7 @@ impl Narrator<'_> {
             kind == waiting.verb || parts.contains(&kind)
         });
         // A client with a session may have to connect before it can send its request.
-        let said = |index: usize| MsgId(index as u32);
-        same.or_else(|| own.next()).map(|(index, _)| said(index))
+        same.or_else(|| own.next()).map(|(index, _)| MsgId(index as u32))
     }
 
     /// Explains an undelivered message: lost, held at a cut, or in flight.
@@ -536,7 +532,7 @@ impl Narrator<'_> {
         };
         let programs = self.run.names().programs.get(usize::from(belief.client.0));
         let mut lines = programs.into_iter().flatten().flatten();
-        let looks = match self.setting("deadline.rule", last).as_str() {
+        let looks = match self.run.setting("deadline.rule", last).as_str() {
             "timer" => format!("A timer tells {me} when the deadline passes."),
             _ if lines.any(|line| line.trim_start().starts_with("check")) => {
                 format!("{me} checks the deadline only when its program runs “check”.")
@@ -551,22 +547,16 @@ impl Narrator<'_> {
         let Some(term) = self.term(belief.grant) else { return String::new() };
         let events = self.run.record.events.iter().take(last.0 as usize + 1).rev();
         let mut own = events.filter(|e| e.node == belief.client);
-        own.find_map(|e| match e.note()? {
-            Testimony::Ask { lock, ask: Ask::Acquire | Ask::Renew, .. } if *lock == belief.lock => {
-                let ask = e.note().map(|n| matches!(n, Testimony::Ask { ask: Ask::Renew, .. }));
-                let what =
-                    if ask == Some(true) { "it asked to renew" } else { "it asked for the lock" };
-                (e.at.plus(term) == deadline).then(|| format!(", {} after {what}", span(term)))
-            }
-            Testimony::Answer(lock, Ask::Renew, _) if *lock == belief.lock => {
-                let counted = e.at.plus(term) == deadline;
-                counted.then(|| format!(", {} after its renewal was accepted", span(term)))
-            }
-            Testimony::Believe(lock, ..) if *lock == belief.lock => {
-                let counted = e.at.plus(term) == deadline;
-                counted.then(|| format!(", {} after the grant arrived", span(term)))
-            }
-            _ => None,
+        own.find_map(|e| {
+            let (lock, what) = match *e.note()? {
+                Testimony::Ask { lock, ask: Ask::Acquire, .. } => (lock, "it asked for the lock"),
+                Testimony::Ask { lock, ask: Ask::Renew, .. } => (lock, "it asked to renew"),
+                Testimony::Answer(lock, Ask::Renew, _) => (lock, "its renewal was accepted"),
+                Testimony::Believe(lock, ..) => (lock, "the grant arrived"),
+                _ => return None,
+            };
+            let is_start = lock == belief.lock && e.at.plus(term) == deadline;
+            is_start.then(|| format!(", {} after {what}", span(term)))
         })
         .unwrap_or_default()
     }

@@ -9,6 +9,12 @@ use super::format::and;
 use super::narrator::Narrator;
 use super::why_not::Missing;
 
+/// Whether `peer` cannot answer `node`, because it is down, stopped or cut off.
+pub(crate) fn is_silent_to(world: &World<Locks>, node: ProcId, peer: ProcId) -> bool {
+    let is_cut = world.is_cut(node, peer) || world.is_cut(peer, node);
+    world.is_down(peer) || world.halt(peer).is_some() || is_cut
+}
+
 impl Narrator<'_> {
     fn servers(&self) -> Vec<ProcId> {
         self.run.names().of_kind(NodeKind::Service).collect()
@@ -41,16 +47,10 @@ impl Narrator<'_> {
 
     /// A sentence to append if a node cannot connect to any server.
     pub fn no_server(&self, world: &World<Locks>, node: ProcId) -> String {
-        let reached = |server: &ProcId| {
-            let cut = world.is_cut(node, *server) || world.is_cut(*server, node);
-            !world.is_down(*server) && world.halt(*server).is_none() && !cut
-        };
-        match self.servers().iter().any(reached) {
-            true => String::new(),
-            false => {
-                format!(" Every attempt fails because {}.", and(&self.silenced(world, Some(node))))
-            }
+        if !self.servers().iter().all(|server| is_silent_to(world, node, *server)) {
+            return String::new();
         }
+        format!(" Every attempt fails because {}.", and(&self.silenced(world, Some(node))))
     }
 
     /// Explains a wait for a server majority that is unavailable.

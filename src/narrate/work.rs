@@ -94,14 +94,13 @@ impl<'r> Narrator<'r> {
     /// `The job “mail” ran twice.` `how_often` can also be `again`.
     pub fn repeated(&self, event: EventId, Work { job, subject }: Work, how_often: &str) -> String {
         let what = self.work(job, subject);
+        let whose = self.client(event).map_or("a".into(), |client| self.whose(client));
         let is_append = self.own_event(event).is_some_and(|own| own.is_append());
         match (job, subject) {
             (Work::UNNAMED, Subject::Row(_)) => {
-                let whose = self.client(event).map_or("a".into(), |client| self.whose(client));
                 format!("{whose} retry applied the same statement {how_often}, this time to {what}")
             }
             (Work::UNNAMED, Subject::None) => {
-                let whose = self.client(event).map_or("a".into(), |client| self.whose(client));
                 format!("{whose} retry applied the same update {how_often}")
             }
             (Work::UNNAMED, _) if is_append => format!("{what} was queued {how_often}"),

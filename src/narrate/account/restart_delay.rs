@@ -2,7 +2,6 @@
 
 use lockscope_core::judge::Testimony;
 use lockscope_core::sim::{Event, EventId, Micros, ProcId, What};
-use lockscope_core::systems::Registry;
 
 use super::replay::{Account, DelayEnd};
 
@@ -16,8 +15,7 @@ impl Account<'_> {
     /// How long a server stays silent after each restart.
     pub fn restart_delay(&self, server: ProcId) -> Option<Micros> {
         self.run.names().member(server)?;
-        let compiled = &self.run.compiled;
-        Registry::standard().find(&compiled.scenario.system)?.restart_delay(&compiled.settings)
+        self.run.system()?.restart_delay(&self.run.compiled.settings)
     }
 
     /// Works out when a server's restart delay ends in true time. The server measures it with its

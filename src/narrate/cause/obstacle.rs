@@ -11,6 +11,7 @@ use super::loss::between;
 use super::retention::Retention;
 use super::vote::Vote;
 use crate::narrator::Narrator;
+use crate::why_not_servers::is_silent_to;
 
 /// One link in the answer to "Why does this client not go on?"
 pub(super) enum Obstacle<'r> {
@@ -234,12 +235,7 @@ impl<'r> Narrator<'r> {
     fn silence(&self, waiter: &Waiter) -> Option<Obstacle<'r>> {
         let &Waiter { client, last, ref world, .. } = waiter;
         let (names, peer) = (self.run.names(), self.peer(waiter)?);
-        let is_silent = |node| {
-            world.is_down(node)
-                || world.halt(node).is_some()
-                || world.is_cut(client, node)
-                || world.is_cut(node, client)
-        };
+        let is_silent = |node| is_silent_to(world, client, node);
         let gets_no_answer = match names.member(peer) {
             Some(_) => {
                 names.of_kind(NodeKind::Service).all(is_silent)

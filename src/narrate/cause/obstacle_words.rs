@@ -9,7 +9,7 @@ use super::obstacle::{Obstacle, Waiter};
 use super::retention::Retention;
 use super::vote::Vote;
 use crate::account::Process;
-use crate::articles::sentence_case;
+use crate::articles::{inside_sentence, sentence_case};
 use crate::format::{and, moment, quoted, span};
 use crate::narrator::Narrator;
 use crate::sentence::sentence;
@@ -142,9 +142,7 @@ impl<'r> Narrator<'r> {
 
     /// `At 1.25 s, the database rejects …`
     pub(crate) fn dated_sentence(&self, event: EventId) -> String {
-        let said = sentence(self.run, event);
-        let said = said.strip_prefix("The ").map_or(said.clone(), |rest| format!("the {rest}"));
-        format!("At {}, {said}", moment(self.run.record.event(event).at))
+        format!("At {}, {}", self.time_of(event), inside_sentence(&sentence(self.run, event)))
     }
 
     /// `B needs an answer from Redis, which is down.` For a group of servers, it speaks of the
@@ -186,20 +184,23 @@ impl<'r> Narrator<'r> {
     /// missing.
     fn vote_in_words(&self, waiter: &Waiter, vote: &Vote) -> String {
         let (who, Vote { yes, nodes, .. }) = (self.name(waiter.client), vote);
-        let at = moment(self.run.record.event(vote.request).at);
+        let at = self.time_of(vote.request);
         let needs = nodes / 2 + 1;
         let mut said =
             vec![format!("At {at}, {who} gets {yes} of {nodes} votes, and needs {needs}")];
         for (owner, nodes) in &vote.refusals {
             let whose =
                 if *owner == waiter.client { "Its own earlier".into() } else { self.whose(*owner) };
-            let nodes =
-                if nodes.len() == vote.nodes { "every node".into() } else { self.names(nodes) };
+            let nodes = if nodes.len() == vote.nodes {
+                "every node".into()
+            } else {
+                self.names(nodes.iter())
+            };
             said.push(format!("{whose} key refuses it on {nodes}"));
         }
         let silent = self.silent_servers(waiter);
         if silent.is_empty() && !vote.unanswered.is_empty() {
-            said.push(format!("No vote comes from {}", self.names(&vote.unanswered)));
+            said.push(format!("No vote comes from {}", self.names(vote.unanswered.iter())));
         }
         said.join(". ") + "." + &silent
     }

@@ -3,13 +3,13 @@
 use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::event::is_overwrite;
 use lockscope_core::run::why::forgotten;
-use lockscope_core::sim::{CrashKind, EventId, MessageFault, Micros, MsgId, ProcId, Set, What};
+use lockscope_core::sim::{CrashKind, EventId, MessageFault, Micros, MsgId, ProcId, What};
 use lockscope_core::systems::{AdminCommand, Mechanism};
 
 use super::loss::{Loss, LossKind};
 use super::trace::Cause;
 use crate::facts::{Strike, StrikeKind};
-use crate::format::{and, quoted, span, stopped, times};
+use crate::format::{quoted, span, stopped, times};
 use crate::headline_clauses::removed;
 use crate::narrator::Narrator;
 
@@ -52,10 +52,6 @@ impl Narrator<'_> {
         (!said.is_empty()).then(|| said.join(". ") + ".")
     }
 
-    pub(super) fn names(&self, nodes: &Set<ProcId>) -> String {
-        and(&Vec::from_iter(nodes.iter().map(|node| self.name(*node))))
-    }
-
     fn loss_in_words(&self, loss: &Loss) -> String {
         let (who, whose, lock) =
             (self.name(loss.client), self.whose(loss.client), self.lock(loss.lock));
@@ -71,7 +67,7 @@ impl Narrator<'_> {
             LossKind::Forgotten(ref servers) => {
                 let is_back = |own: &ProcId| self.restart(*own, loss.grant.0).is_some();
                 let how = if servers.iter().all(is_back) { "restarted" } else { "crashed" };
-                format!("{} {how} and forgot {held}", self.names(servers))
+                format!("{} {how} and forgot {held}", self.names(servers.iter()))
             }
             LossKind::Failover(new, old) => {
                 format!("{}, and had no copy of {held}", self.failover(new, old))
@@ -240,8 +236,8 @@ impl Narrator<'_> {
 
     /// Names the smaller side first.
     pub(crate) fn partition(&self, ways: &[(ProcId, ProcId)], cuts: &str) -> String {
-        let [few, many] = crate::facts::sides(ways);
-        format!("A partition {cuts} {} off from {}", self.names(&few), self.names(&many))
+        let [few, many] = crate::facts::sides(ways).map(|side| self.names(side.iter()));
+        format!("A partition {cuts} {few} off from {many}")
     }
 
     /// `Client A's write to the storage`.

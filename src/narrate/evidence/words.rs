@@ -6,7 +6,7 @@ use lockscope_core::sim::{EventId, Expr, Instr, MessageFault, Table, Turn, What}
 
 use super::rows::EvidenceRow;
 use super::steps::{PROMPT, Step};
-use crate::articles::sentence_case;
+use crate::articles::{inside_sentence, sentence_case};
 use crate::facts::{Strike, StrikeKind};
 use crate::format::{moment, one_line, span};
 use crate::narrator::Narrator;
@@ -201,10 +201,7 @@ impl Narrator<'_> {
             | Testimony::Believe(..)
             | Testimony::Begin(_)
             | Testimony::Job { .. } => return None,
-            _ => {
-                let said = self.clause(id);
-                said.strip_prefix("The ").map_or(said.clone(), |rest| format!("the {rest}"))
-            }
+            _ => inside_sentence(&self.clause(id)),
         })
     }
 
@@ -216,8 +213,7 @@ impl Narrator<'_> {
         };
         let how = if mode == Mode::Shared { " in shared mode" } else { "" };
         let term = term.map(|term| format!(" for {}", span(term))).unwrap_or_default();
-        let token = token.map(|token| format!(" ({})", self.token(token))).unwrap_or_default();
-        Some(format!("gets {}{how}{term}{token}", self.lock(lock)))
+        Some(format!("gets {}{how}{term}{}", self.lock(lock), self.in_brackets(token)))
     }
 
     /// What the log says on an event, without what it adds about the end of a grant.

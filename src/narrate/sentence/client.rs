@@ -38,10 +38,7 @@ impl Narrator<'_> {
     ) -> String {
         let (name, token) = (self.lock(lock), self.bracket(grant, id));
         let holds = if mode == Mode::Shared { "shares" } else { "holds" };
-        let over = self
-            .interval(IntervalKind::Truth, grant)
-            .filter(|i| i.ended.is_some_and(|end| end < id))
-            .map_or_else(String::new, |_| self.in_fact(me, grant));
+        let over = self.in_fact(id, me, grant);
         let again = match is_regained(self.run, grant, id) && over.is_empty() {
             true => format!(" Its earlier hold on {name} had not ended, so this is the same one."),
             false => String::new(),
@@ -50,7 +47,11 @@ impl Narrator<'_> {
     }
 
     /// Corrects a client that relies on a grant that has ended or never existed.
-    fn in_fact(&self, me: &str, grant: Grant) -> String {
+    fn in_fact(&self, id: EventId, me: &str, grant: Grant) -> String {
+        let end = self.interval(IntervalKind::Truth, grant).and_then(|truth| truth.ended);
+        if end.is_none_or(|end| end >= id) {
+            return String::new();
+        }
         let noun = self.run.names().wording.lock;
         match self.is_only_assumed(grant) {
             true => format!(" In fact, {me} is not the holder."),
@@ -63,14 +64,10 @@ impl Narrator<'_> {
         if !lockscope_core::run::why::is_presumed(self.run, grant.0) {
             return false;
         }
-        let truth = self.interval(IntervalKind::Truth, grant);
-        truth.is_some_and(|truth| {
-            let end = truth.ended.map(|end| self.run.record.event(end));
-            let own = |end: &Event<Testimony>| {
-                let forgotten = matches!(end.note(), Some(Testimony::Free(_, TruthEnd::Forgotten)));
-                end.node == truth.client && forgotten
-            };
-            end.is_some_and(own)
+        let Some(truth) = self.interval(IntervalKind::Truth, grant) else { return false };
+        truth.ended.map(|end| self.run.record.event(end)).is_some_and(|end| {
+            end.node == truth.client
+                && matches!(end.note(), Some(Testimony::Free(_, TruthEnd::Forgotten)))
         })
     }
 
@@ -122,7 +119,7 @@ impl Narrator<'_> {
         let mut since =
             before.filter(|e| e.node == node).take_while(|e| !matches!(e.what, What::Restart));
         // The program stops only once, but its last handler may lose another lock afterwards.
-        why.is_loss() && self.setting("renew.failure", id) != "carry-on" && !since.any(lost)
+        why.is_loss() && self.run.setting("renew.failure", id) != "carry-on" && !since.any(lost)
     }
 
     pub(super) fn check(&self, id: EventId, node: ProcId, lock: LockId, holds: bool) -> String {
@@ -136,9 +133,7 @@ impl Narrator<'_> {
                 None => format!("{me} checks and finds that it does not hold {name}."),
             };
         }
-        let truth = belief.and_then(|b| self.interval(IntervalKind::Truth, b.grant));
-        let over = truth.filter(|t| t.ended.is_some_and(|end| end < id));
-        let but = over.map_or_else(String::new, |truth| self.in_fact(&me, truth.grant));
+        let but = belief.map_or_else(String::new, |belief| self.in_fact(id, &me, belief.grant));
         format!("{me} checks its clock and concludes that it still holds {name}.{but}")
     }
 }

@@ -121,21 +121,14 @@ impl Narrator<'_> {
                 self.run.record.event(ended).note(),
                 Some(Testimony::Free(_, TruthEnd::Expired(_)))
             );
-            let by_time = lapsed && self.term(i.grant).is_some();
-            Some((
-                self.lock(i.lock),
-                if by_time {
-                    "its lease expired".into()
-                } else {
-                    format!("it lost the {}", self.run.names().wording.lock)
-                },
-                truth.to,
-            ))
+            let what = match lapsed && self.term(i.grant).is_some() {
+                true => "its lease expired".into(),
+                false => format!("it lost the {}", self.run.names().wording.lock),
+            };
+            let (me, lock, ago) = (self.name(node), self.lock(i.lock), self.ago(truth.to, at));
+            Some(format!(" {me} still thinks it holds {lock}, but {what} {ago}."))
         });
-        over.map_or_else(String::new, |(lock, what, ended)| {
-            let ago = self.ago(ended, at);
-            format!(" {} still thinks it holds {lock}, but {what} {ago}.", self.name(node))
-        })
+        over.unwrap_or_default()
     }
 
     /// Names the high-water marks that a resource lost in this restart.
@@ -175,12 +168,7 @@ impl Narrator<'_> {
 
     /// Whether a node is dead once an event has happened.
     fn down_at(&self, node: ProcId, last: EventId) -> bool {
-        let events = self.run.record.events.iter().take(last.0 as usize + 1);
-        let turns = events.filter(|e| e.node == node);
-        turns.rev().find_map(|e| match e.what {
-            What::Crash(_) => Some(true),
-            What::Restart => Some(false),
-            _ => None,
-        }) == Some(true)
+        let turn = self.previous(node, last, |what| matches!(what, What::Crash(_) | What::Restart));
+        turn.is_some_and(|id| matches!(self.run.record.event(id).what, What::Crash(_)))
     }
 }

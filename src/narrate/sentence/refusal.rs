@@ -173,7 +173,7 @@ impl Narrator<'_> {
         let truths: Vec<&Interval> = intervals.filter(|i| i.kind == IntervalKind::Truth).collect();
         // The value is empty in systems without this setting.
         let delay_at =
-            |id| Some(self.setting("lock.delay", id)).filter(|d| !matches!(&**d, "" | "0s"));
+            |id| Some(self.run.setting("lock.delay", id)).filter(|d| !matches!(&**d, "" | "0s"));
         // Most runs have no delay, and need not compare all their grants.
         truths.iter().find_map(|truth| delay_at(truth.ended?))?;
         let waits = truths.iter().filter_map(|next| {
@@ -232,7 +232,7 @@ impl Narrator<'_> {
             Some(until) => format!("until {}", moment(until)),
             None => "while the lock service's clock is stopped,".into(),
         };
-        let delay = self.setting("lock.delay", id);
+        let delay = self.run.setting("lock.delay", id);
         format!("The lock stays blocked {until} because a lease expired (lock.delay = {delay})")
     }
 

@@ -13,18 +13,17 @@ use crate::narrator::Narrator;
 impl Narrator<'_> {
     pub(super) fn at_resource(&self, id: EventId, me: &str, note: &Testimony) -> String {
         match note {
-            Testimony::Read(op) => match self.run.read_token(self.run.record.event(id)) {
-                // Beside a program's own tokens, that of the lock needs its own name.
-                Some(token) if self.run.names().fences => {
-                    let token = named_token(self.run, Some(op), token);
-                    format!("{me} sends a request to read {} with {token}.", self.cell(op))
-                }
-                Some(token) => {
-                    let token = self.figure(token);
-                    format!("{me} sends a request to read {} with token {token}.", self.cell(op))
-                }
-                None => format!("{me} sends a request to read {}.", self.cell(op)),
-            },
+            Testimony::Read(op) => {
+                let token = match self.run.read_token(self.run.record.event(id)) {
+                    // Beside a program's own tokens, that of the lock needs its own name.
+                    Some(token) if self.run.names().fences => {
+                        format!(" with {}", named_token(self.run, Some(op), token))
+                    }
+                    Some(token) => format!(" with token {}", self.figure(token)),
+                    None => String::new(),
+                };
+                format!("{me} sends a request to read {}{token}.", self.cell(op))
+            }
             Testimony::Write(op, write) => self.sends_write(id, me, op, write.value),
             Testimony::Claim(op) => {
                 let token = op.token.map_or_else(
@@ -128,19 +127,12 @@ impl Narrator<'_> {
     ) -> String {
         let (whose, reason) = (self.whose(op.section.client), self.reason(op, why));
         let stale = if self.is_stale(id) { "stale " } else { "" };
-        match value {
-            Some(value) => {
-                format!(
-                    "{me} rejects {whose} {stale}write ({}) because {reason}.",
-                    self.assignment(op, value)
-                )
-            }
-            None if op.claims => format!("{me} rejects {whose} claim because {reason}."),
-            None => {
-                let cell = self.cell(op);
-                format!("{me} rejects {whose} read of {cell} because {reason}.")
-            }
-        }
+        let what = match value {
+            Some(value) => format!("{stale}write ({})", self.assignment(op, value)),
+            None if op.claims => "claim".into(),
+            None => format!("read of {}", self.cell(op)),
+        };
+        format!("{me} rejects {whose} {what} because {reason}.")
     }
 
     /// Describes an accepted claim and its effect on the resource's check.
@@ -173,10 +165,16 @@ impl Narrator<'_> {
         let record = &self.run.record;
         let mut decisions =
             answer.into_iter().flat_map(|reply| record.event(record.sending(reply)).causes.iter());
-        if decisions.any(|cause| matches!(record.event(cause).note(), Some(Testimony::Mark(_)))) {
-            return format!("{me} learns that its claim was accepted.");
+        let is_claim =
+            decisions.any(|cause| matches!(record.event(cause).note(), Some(Testimony::Mark(_))));
+        match outcome {
+            _ if is_claim => format!("{me} learns that its claim was accepted."),
+            Outcome::Ok => format!("{me} learns that its write was accepted."),
+            Outcome::Rejected => format!("{me} learns that its request was rejected."),
+            Outcome::Timeout => format!("{me} times out waiting for a reply. {UNKNOWN}"),
+            Outcome::Closed => format!("{me} is disconnected before it gets a reply. {UNKNOWN}"),
+            Outcome::Refused | Outcome::Lost => format!("{me} gets no reply to its request."),
         }
-        told(me, outcome)
     }
 
     /// Describes a resource's decision on a token sent by hand.
@@ -269,17 +267,5 @@ impl Narrator<'_> {
         let note = self.run.record.event(last?.ended?).note();
         let Some(Testimony::Doubt(_, why)) = note else { return None };
         Some(*why)
-    }
-}
-
-fn told(me: &str, outcome: Outcome) -> String {
-    match outcome {
-        Outcome::Ok => format!("{me} learns that its write was accepted."),
-        Outcome::Rejected => format!("{me} learns that its request was rejected."),
-        Outcome::Timeout => format!("{me} times out waiting for a reply. {UNKNOWN}"),
-        Outcome::Closed => {
-            format!("{me} is disconnected before it gets a reply. {UNKNOWN}")
-        }
-        Outcome::Refused | Outcome::Lost => format!("{me} gets no reply to its request."),
     }
 }

@@ -18,7 +18,7 @@ impl Narrator<'_> {
             }
             // A client assumes the grant, for example by counting votes that have already expired.
             Testimony::Grant { lock, client, token, .. } if self.name(*client) == me => {
-                let token = token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
+                let token = self.in_brackets(*token);
                 format!(
                     "{me} assumes that it holds {}{token}.{}",
                     self.lock(*lock),
@@ -31,7 +31,7 @@ impl Narrator<'_> {
                 let overwrites =
                     event::is_overwrite(&self.run.record, EventId(id.0.saturating_sub(1)));
                 let unasked = if *asked || overwrites { "" } else { " without being asked" };
-                let token = token.map_or_else(String::new, |t| format!(" ({})", self.token(t)));
+                let token = self.in_brackets(*token);
                 // The validity time is the client's own sum, and comes with its count.
                 let term = term.filter(|_| self.run.mechanism() != Mechanism::Quorum);
                 let term = term.map_or_else(String::new, |term| match term {
@@ -288,11 +288,11 @@ impl Narrator<'_> {
         let (other, mine, before) = (self.name(first.client), own.number, first.number);
         let me = self.actor(id);
         let library_sorts_text =
-            self.setting("lock.sort", id) != "number" && !self.has_verb(own.client, "locked");
+            self.run.setting("lock.sort", id) != "number" && !self.has_verb(own.client, "locked");
         if mine > before && !library_sorts_text {
             return format!(" {other} (number {before}) is still ahead of {me} (number {mine}).");
         }
-        if self.setting("lock.sort", id) == "name" {
+        if self.run.setting("lock.sort", id) == "name" {
             return format!(
                 " {me} sorts the queue by full name, so its own entry comes first. In fact, \
                  {other} (number {before}) is ahead of {me} (number {mine})."

@@ -106,7 +106,7 @@ impl Narrator<'_> {
         let Some((client, token)) = of else {
             return over.unwrap_or_else(|| format!("{} is free on {me}.", self.lock(lock)));
         };
-        let token = token.map_or_else(String::new, |token| format!(" ({})", self.token(token)));
+        let token = self.in_brackets(token);
         let until = until.map_or_else(String::new, |at| format!(" until {}", moment(at)));
         let does = if before == Some(client) && over.is_none() { "keeps" } else { "stores" };
         let over = over.map_or_else(String::new, |over| over + " ");
