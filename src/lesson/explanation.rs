@@ -2,9 +2,8 @@
 
 use lockscope_core::run::Run;
 
-use super::assertion::Assertion;
+use super::assertion::is_true;
 use super::model::Lesson;
-use super::position::SourceText;
 use super::variant::Variant;
 
 /// The first variant whose `shows` text also describes `run`. `start` is the index of the variant
@@ -13,12 +12,9 @@ use super::variant::Variant;
 /// A variant's assertions prove its `shows` text. So the text is also true of any other run that
 /// has the same setup, apart from edits, and passes all those assertions.
 pub fn explanation<'l>(lesson: &'l Lesson, start: usize, run: &Run) -> Option<&'l Variant> {
-    let passes = |line: &SourceText| {
-        Assertion::parse(&line.text, run.names()).is_ok_and(|claim| claim.test(run).is_ok())
-    };
     lesson.variants.iter().find(|variant| {
         variant.shows.is_some()
             && variant.same_scene(&lesson.variants[start])
-            && variant.expect.iter().all(passes)
+            && variant.expect.iter().all(|line| is_true(line, run))
     })
 }

@@ -2,6 +2,7 @@
 
 use lockscope_core::judge::Verdict;
 use lockscope_core::run::{self, Compiled, Scenario, ScenarioError};
+use lockscope_core::sim::instead;
 use lockscope_core::systems::Registry;
 use lockscope_narrate::SharedTerms;
 use serde::{Deserialize, Serialize};
@@ -301,6 +302,13 @@ impl Lesson {
         self.variants.iter().find(|v| v.name == name)
     }
 
+    /// The variant of this name, or a message that suggests another.
+    pub(crate) fn demand_variant(&self, name: &str) -> Result<&Variant, String> {
+        let names = self.variants.iter().map(|variant| variant.name.as_str());
+        self.variant(name)
+            .ok_or_else(|| format!("no variant `{name}`{}", instead(name, "variants", names)))
+    }
+
     /// The index of the variant with this name.
     pub fn variant_index(&self, name: &str) -> Option<usize> {
         self.variants.iter().position(|variant| variant.name == name)
@@ -329,13 +337,10 @@ impl Lesson {
         variant: &str,
         extra_edits: &[String],
     ) -> Result<Compiled, Vec<ScenarioError>> {
-        let Some(found) = self.variant(variant) else {
-            let names = self.variants.iter().map(|v| v.name.as_str());
-            let known = lockscope_core::sim::instead(variant, "variants", names);
-            let message = format!("no variant `{variant}`{known}");
+        let found = self.demand_variant(variant).map_err(|message| {
             let place = run::ErrorPath { path: vec!["variants".into()], at: 0 };
-            return Err(vec![ScenarioError { place, message }]);
-        };
+            vec![ScenarioError { place, message }]
+        })?;
         let mut edits: Vec<String> = found.edits.iter().map(|e| e.text.clone()).collect();
         edits.extend_from_slice(extra_edits);
         run::compile(&self.scenario_of(found), &edits, &Registry::standard())

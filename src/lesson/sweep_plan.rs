@@ -1,6 +1,5 @@
 //! Turns a lesson's sweep into a plan that can be measured.
 
-use lockscope_core::sim::instead;
 use lockscope_sweep::{Figure, Line, Plan, Results};
 
 use super::beat::Beat;
@@ -21,15 +20,7 @@ impl Lesson {
     pub fn plan(&self, sweep: &Sweep, draw: usize) -> Result<Results, String> {
         let draw = sweep.draws.get(draw).map_or(DRAW, String::as_str);
         let line = |line: &SweepLine| {
-            let names = self.variants.iter().map(|variant| variant.name.as_str());
-            let unknown = || {
-                format!(
-                    "no variant `{}`{}",
-                    line.variant,
-                    instead(&line.variant, "variants", names)
-                )
-            };
-            let mut scenario = self.scenario_of(self.variant(&line.variant).ok_or_else(unknown)?);
+            let mut scenario = self.scenario_of(self.demand_variant(&line.variant)?);
             scenario.until = sweep.until.clone().unwrap_or(scenario.until);
             let edits = line.edits.iter().map(|edit| edit.replace(DRAW, draw)).collect();
             Ok(Line { title: line.title.clone(), scenario, edits, figures: line.figures.clone() })

@@ -1,11 +1,9 @@
 //! The data model of the teacher's notes.
 
-use serde::{Deserialize, Serialize};
-
 use super::position::SourceText;
 
 /// Notes for teaching the lesson in a few minutes with a projector.
-#[derive(Clone, PartialEq, Eq, Default, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Teach {
     /// The teacher's script, in time order.
     pub script: Vec<Cue>,
@@ -16,13 +14,12 @@ pub struct Teach {
 }
 
 /// A line of a teacher's script.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cue {
     /// The starting minute, from 0.
     pub minute: u32,
     /// The text to say.
     pub say: String,
     /// The id of the beat to show meanwhile.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub show: Option<SourceText>,
 }

@@ -10,7 +10,7 @@ use super::position::SourceText;
 pub const BASE: &str = "base";
 
 /// The scenario with some edits, and the expected results.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Variant {
     /// The variant's name: `base`, `fixed`, or one that the author chooses.
@@ -98,35 +98,13 @@ impl Variant {
             rows: scenario.rows,
             steps: scenario.steps,
             gateway: scenario.gateway,
-            ..Variant::plain("", String::new())
+            ..Variant::default()
         }
     }
 
     /// A variant that leaves the scenario unchanged.
     pub fn plain(name: &str, title: String) -> Variant {
-        Variant {
-            typed: false,
-            name: name.into(),
-            title,
-            system: None,
-            locks: Vec::new(),
-            resources: Table::new(),
-            tables: Table::new(),
-            settings: Table::new(),
-            clients: Table::new(),
-            cells: Table::new(),
-            currency: None,
-            labels: Table::new(),
-            invariant: None,
-            final_condition: None,
-            rows: Table::new(),
-            steps: Table::new(),
-            gateway: false,
-            edits: Vec::new(),
-            expect: Vec::new(),
-            shows: None,
-            at: None,
-        }
+        Variant { name: name.into(), title, ..Variant::default() }
     }
 
     /// Whether two variants differ in their edits only.
@@ -187,18 +165,10 @@ impl Variant {
         if !self.resources.is_empty() {
             scenario.resources = self.resources.clone();
         }
-        for (key, value) in &self.settings {
-            scenario.settings.insert(key.clone(), value.clone());
-        }
-        for (id, client) in &self.clients {
-            scenario.clients.insert(id.clone(), client.clone());
-        }
-        for (name, step) in &self.steps {
-            scenario.steps.insert(name.clone(), step.clone());
-        }
-        for (id, label) in &self.labels {
-            scenario.labels.insert(id.clone(), label.clone());
-        }
+        scenario.settings.extend(self.settings.clone());
+        scenario.clients.extend(self.clients.clone());
+        scenario.steps.extend(self.steps.clone());
+        scenario.labels.extend(self.labels.clone());
         if !self.cells.is_empty() {
             scenario.cells.clone_from(&self.cells);
         }

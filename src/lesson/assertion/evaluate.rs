@@ -8,6 +8,7 @@ use super::events::{happen, seconds};
 use super::model::{Assertion, AssertionForm, variables};
 use super::restriction::{fault_count, pause_length};
 use crate::figures::{FIGURES, figures};
+use crate::position::SourceText;
 
 impl Assertion {
     /// Checks the assertion against a run. The page calls only this, and so downloads no search.
@@ -144,4 +145,9 @@ fn set(key: &str, value: &str, run: &Run) -> Result<(), String> {
         _ => None,
     });
     later.map_or(Ok(()), |(new, at)| Err(format!("{key} becomes {new} at {at}")))
+}
+
+/// Whether a line is an assertion that this run satisfies. It starts no search.
+pub(crate) fn is_true(line: &SourceText, run: &Run) -> bool {
+    Assertion::parse(&line.text, run.names()).is_ok_and(|assertion| assertion.test(run).is_ok())
 }

@@ -24,7 +24,7 @@ mod restriction;
 mod searches;
 
 pub use evaluate::cells_at_end;
-pub(crate) use evaluate::{holds, values};
+pub(crate) use evaluate::{holds, is_true, values};
 pub(crate) use events::{EventFact, happen};
 pub use events::{EventRef, anchor};
 pub use model::Assertion;

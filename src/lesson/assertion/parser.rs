@@ -23,8 +23,7 @@ impl Assertion {
 
 impl AssertionForm {
     fn scan(s: &mut Scanner<'_>, names: &Names) -> Result<AssertionForm, LineError> {
-        if s.peek_text() == "no" {
-            s.demand("no")?;
+        if s.accept("no") {
             let event = EventRef::scan(s, names)?;
             if s.peek_text() == "before" {
                 let (first, then) = s.line().split_once("before").unwrap_or_default();
@@ -37,16 +36,14 @@ impl AssertionForm {
             return Ok(AssertionForm::Never(event));
         }
         let second = s.peek_second();
-        if s.peek_text() == "setting" && second.starts_with(char::is_alphabetic) {
-            s.demand("setting")?;
+        if second.starts_with(char::is_alphabetic) && s.accept("setting") {
             let key = s.take("a setting such as `resource.check`")?.text.to_string();
             return Ok(AssertionForm::Setting(key, s.take("its value")?.text.to_string()));
         }
         if let Some(words) = scan_verdict(s) {
             return Ok(AssertionForm::Verdict(words));
         }
-        if s.peek_text() == "at" && second == "most" {
-            s.demand("at")?;
+        if second == "most" && s.accept("at") {
             s.demand("most")?;
             let most = s.number("how many faults, a whole number")? as usize;
             s.demand("faults")?;

@@ -7,14 +7,9 @@ impl FrontMatterReader<'_, '_> {
     pub(super) fn report(&mut self, value: &TomlValue<'_>) -> Option<CaseReport> {
         let mut f = self.table(value, "`[report]`")?;
         let thread = self.required(&mut f, "thread", |reader, value| {
-            let text = reader.words(value)?;
-            if is_thread(&text) {
-                return Some(text);
-            }
             let wanted = "a public thread such as \"owner/project#123\", \"KAFKA-123\" or an address \
                           that begins with `https://`";
-            reader.unexpected(value, wanted);
-            None
+            reader.words_if(value, is_thread, wanted)
         });
         let symptom = self.required(&mut f, "symptom", Self::words);
         self.rest(f);

@@ -9,7 +9,7 @@ use lockscope_narrate as narrate;
 use super::debate::MOST_PINNED;
 use super::source::Located;
 use super::toml_reader::short;
-use crate::assertion::{Assertion, EventRef, anchor};
+use crate::assertion::{Assertion, anchor, is_true};
 use crate::beat::Beat;
 use crate::debate::Pin;
 use crate::design_challenge::{Design, RunOutcome};
@@ -120,11 +120,13 @@ impl Checked {
         for card in lesson.cards.iter().filter(|c| c.variant.text == variant.name) {
             self.count(&card.variant, card_stands(card, run));
         }
-        for index in &run.unused_edits {
-            if let Some(edit) = variant.edits.get(*index) {
-                let message = format!("the edit `{}` never takes effect in this run", edit.text);
-                self.notes.push(Located { place: edit.place, message });
-            }
+        self.unused_edits(&variant.edits, run);
+    }
+
+    fn unused_edits(&mut self, edits: &[SourceText], run: &Run) {
+        for edit in run.unused_edits.iter().filter_map(|index| edits.get(*index)) {
+            let message = format!("the edit `{}` never takes effect in this run", edit.text);
+            self.notes.push(Located { place: edit.place, message });
         }
     }
 
@@ -187,12 +189,7 @@ impl Checked {
             let some = 0 < done && done < task.steps.len();
             self.count(first, if some { Ok(()) } else { Err(message) });
         }
-        for index in &solved.unused_edits {
-            if let Some(edit) = task.solution.get(*index) {
-                let message = format!("the edit `{}` never takes effect in this run", edit.text);
-                self.notes.push(Located { place: edit.place, message });
-            }
-        }
+        self.unused_edits(&task.solution, &solved);
     }
 
     /// Checks that each script of the race is valid, and names the designs that end correct.
@@ -286,21 +283,15 @@ impl Checked {
             (Err(why), _) | (_, Err(why)) => Err(format!("{why}; expected it to happen")),
         };
         self.count(&prediction.at, order);
-        let late = |f: &&Finding| {
+        let late = |f: &Finding| {
             matches!(f, Finding::StaleAccepted { .. } | Finding::StaleRejected { .. })
         };
-        if prediction.look && !run.judgement.findings.iter().any(|f| late(&f)) {
+        if prediction.look && !run.judgement.findings.iter().any(late) {
             let message =
                 "no stale write reaches the resource in this run; expected one to look at";
             self.count(&prediction.at, Err(message.into()));
         }
-        let mut right = 0;
-        for answer in &prediction.answers {
-            let assertion = Assertion::parse(&answer.when.text, run.names());
-            if assertion.is_ok_and(|c| c.test(run).is_ok()) {
-                right += 1;
-            }
-        }
+        let right = prediction.answers.iter().filter(|answer| is_true(&answer.when, run)).count();
         let message = format!("{right} answers come true in the run; expected exactly one");
         self.count(&prediction.shown, if right == 1 { Ok(()) } else { Err(message) });
     }
@@ -340,12 +331,9 @@ fn more_time_helps(lesson: &Lesson, variant: &Variant, run: &Run) -> bool {
     let Ok(longer) = compile(&scenario, &edits, &Registry::standard()).map(Run::of) else {
         return false;
     };
-    // A search would take a hundred times as long, so it counts as failed in both runs.
-    let is_true = |line: &SourceText, run: &Run| {
-        Assertion::parse(&line.text, run.names()).is_ok_and(|line| line.test(run).is_ok())
-    };
     let beats = lesson.beats.iter().filter(|beat| beat.variant == variant.name);
     let mut events = beats.map(|beat| &beat.at).chain(&variant.at);
+    // A search would take a hundred times as long, so it counts as failed in both runs.
     variant.expect.iter().any(|line| !is_true(line, run) && is_true(line, &longer))
         || events.any(|at| anchor(run, &at.text).is_err() && anchor(&longer, &at.text).is_ok())
 }
@@ -383,9 +371,7 @@ fn card_stands(card: &Card, run: &Run) -> Result<(), String> {
 
 /// Checks that a beat's event happens, and not before the previous beat's event.
 fn beat_stands(beat: &Beat, before: Option<&Beat>, run: &Run) -> Result<(), String> {
-    let found = EventRef::parse(&beat.at.text, run.names())
-        .map_err(|e| e.to_string())
-        .and_then(|_| anchor(run, &beat.at.text))
+    let found = anchor(run, &beat.at.text)
         .map_err(|why| format!("{why}; expected the event of the part `#{}`", beat.id))?;
     match before.map(|b| anchor(run, &b.at.text)) {
         Some(Ok(earlier)) if earlier > found => Err(format!(

@@ -6,7 +6,6 @@ use super::toml_reader::{FrontMatterReader, TomlValue, short};
 use super::validate::{Checker, unknown_variant};
 use crate::debate::{DebatePoint, Pin, PointRun, Ruling};
 use crate::model::Lesson;
-use crate::position::SourceText;
 
 /// How many points a debate may have.
 pub const MOST_POINTS: usize = 24;
@@ -66,12 +65,8 @@ impl FrontMatterReader<'_, '_> {
 
     /// Reads a point id such as `K4`.
     fn short_name(&mut self, value: &TomlValue<'_>) -> Option<String> {
-        let text = self.words(value)?;
-        if is_short_name(&text) {
-            return Some(text);
-        }
-        self.unexpected(value, "a name of at most four letters and digits, such as \"K4\"");
-        None
+        let expected = "a name of at most four letters and digits, such as \"K4\"";
+        self.words_if(value, is_short_name, expected)
     }
 
     fn short_names(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
@@ -146,7 +141,7 @@ impl Checker<'_, '_, '_> {
             let index = index.to_string();
             for (number, run) in point.runs.iter().enumerate() {
                 let path = ["debate", &index, "runs", &number.to_string(), "variant"];
-                self.exists(lesson, &run.variant, &path);
+                self.exists(lesson, &run.variant.text, &path);
             }
             if !lesson.evidence.iter().any(|e| e.id == point.evidence) {
                 let known = list(lesson.evidence.iter().map(|e| e.id.as_str()));
@@ -157,8 +152,8 @@ impl Checker<'_, '_, '_> {
         }
         for (index, ruling) in lesson.rulings.iter().enumerate() {
             let index = index.to_string();
-            self.exists(lesson, &ruling.correctness, &["verdict", &index, "correctness"]);
-            self.exists(lesson, &ruling.efficiency, &["verdict", &index, "efficiency"]);
+            self.exists(lesson, &ruling.correctness.text, &["verdict", &index, "correctness"]);
+            self.exists(lesson, &ruling.efficiency.text, &["verdict", &index, "efficiency"]);
         }
     }
 
@@ -167,7 +162,7 @@ impl Checker<'_, '_, '_> {
     pub(super) fn pin(&mut self, lesson: &Lesson) {
         let Some(pin) = &lesson.pin else { return };
         for (index, attack) in pin.attacks.iter().enumerate() {
-            self.exists(lesson, attack, &["pin", "attacks", &index.to_string()]);
+            self.exists(lesson, &attack.text, &["pin", "attacks", &index.to_string()]);
         }
         let count = lesson.defences.len();
         if count > MOST_PINNED {
@@ -183,8 +178,8 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    fn exists(&mut self, lesson: &Lesson, variant: &SourceText, path: &[&str]) {
-        if let Some(message) = unknown_variant(lesson, &variant.text) {
+    pub(super) fn exists(&mut self, lesson: &Lesson, variant: &str, path: &[&str]) {
+        if let Some(message) = unknown_variant(lesson, variant) {
             self.wrong(path, 0, message);
         }
     }

@@ -118,12 +118,7 @@ impl FrontMatterReader<'_, '_> {
 
     fn covers(&mut self, value: &TomlValue<'_>) -> Option<Vec<String>> {
         self.list(value, "a list of topic keys such as \"A4\"", |reader, value| {
-            let text = reader.words(value)?;
-            if is_atom(&text) {
-                return Some(text);
-            }
-            reader.unexpected(value, "a topic key such as \"A4\" or \"B15.1\"");
-            None
+            reader.words_if(value, is_atom, "a topic key such as \"A4\" or \"B15.1\"")
         })
     }
 

@@ -214,11 +214,7 @@ impl MarkdownReader<'_, '_> {
             OpenBlock::Steps => self.block(Block::Steps(items)),
             OpenBlock::Quote => self.block(Block::Quote(blocks)),
             OpenBlock::Code(_) => {
-                let text = inlines.iter().filter_map(|i| match i {
-                    Inline::Text(text) => Some(text.as_str()),
-                    _ => None,
-                });
-                let text: String = text.collect();
+                let text: String = inlines.iter().map(Inline::plain_text).collect();
                 self.block(Block::Code(text.trim_end_matches('\n').to_string()));
             }
             OpenBlock::Item => {

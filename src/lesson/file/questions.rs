@@ -53,14 +53,10 @@ impl FrontMatterReader<'_, '_> {
     }
 
     pub(super) fn misconception(&mut self, value: &TomlValue<'_>) -> Option<String> {
-        let text = self.words(value)?;
-        if misconception(&text).is_some() {
-            return Some(text);
-        }
         let last = MISCONCEPTIONS.len();
         let list = "`lockscope help misconceptions` lists them";
-        self.unexpected(value, &format!("a misconception from \"M1\" to \"M{last}\"; {list}"));
-        None
+        let expected = format!("a misconception from \"M1\" to \"M{last}\"; {list}");
+        self.words_if(value, |text| misconception(text).is_some(), &expected)
     }
 
     pub(super) fn recalls(&mut self, value: &TomlValue<'_>) -> Option<Vec<Recall>> {

@@ -21,43 +21,31 @@ impl FrontMatterReader<'_, '_> {
     ) -> Option<Scenario> {
         let mut f = self.table(value, SCENARIO_NAME)?;
         let system = self.required(&mut f, "system", Self::words);
-        let until = self.optional(&mut f, "until", Self::span_text);
-        let seed = self.optional(&mut f, "seed", Self::seed);
-        let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
-        let locks = self.optional(&mut f, "locks", Self::names);
-        let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
-        let tables = self.optional(&mut f, "tables", Self::tables).unwrap_or_default();
-        let resources = self.optional(&mut f, "resources", Self::resources).unwrap_or_default();
-        let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
-        let rows = self.optional(&mut f, "rows", Self::rows).unwrap_or_default();
-        let final_condition = self.optional(&mut f, "final", Self::words);
-        let invariant = self.optional(&mut f, "invariant", Self::words);
-        let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
-        let currency = self.optional(&mut f, "currency", Self::words);
-        let steps = self.optional(&mut f, "steps", Self::given_steps).unwrap_or_default();
-        let hidden = self.optional(&mut f, "hidden", Self::names).unwrap_or_default();
+        let optional = Scenario {
+            typed: false,
+            system: String::new(),
+            until: self.optional(&mut f, "until", Self::span_text).unwrap_or_else(|| "60s".into()),
+            seed: self.optional(&mut f, "seed", Self::seed).unwrap_or(1),
+            settings: self.optional(&mut f, "settings", Self::settings).unwrap_or_default(),
+            locks: self
+                .optional(&mut f, "locks", Self::names)
+                .unwrap_or_else(|| vec!["lock".into()]),
+            cells: self.optional(&mut f, "cells", Self::cells).unwrap_or_default(),
+            tables: self.optional(&mut f, "tables", Self::tables).unwrap_or_default(),
+            resources: self.optional(&mut f, "resources", Self::resources).unwrap_or_default(),
+            gateway: self.optional(&mut f, "gateway", Self::truth).unwrap_or_default(),
+            rows: self.optional(&mut f, "rows", Self::rows).unwrap_or_default(),
+            final_condition: self.optional(&mut f, "final", Self::words),
+            invariant: self.optional(&mut f, "invariant", Self::words),
+            labels: self.optional(&mut f, "labels", Self::labels).unwrap_or_default(),
+            currency: self.optional(&mut f, "currency", Self::words),
+            steps: self.optional(&mut f, "steps", Self::given_steps).unwrap_or_default(),
+            hidden: self.optional(&mut f, "hidden", Self::names).unwrap_or_default(),
+            clients: Table::new(),
+        };
         let clients = clients(self, &mut f);
         self.rest(f);
-        Some(Scenario {
-            typed: false,
-            system: system?,
-            until: until.unwrap_or_else(|| "60s".into()),
-            seed: seed.unwrap_or(1),
-            settings,
-            locks: locks.unwrap_or_else(|| vec!["lock".into()]),
-            cells,
-            tables,
-            rows,
-            resources,
-            gateway,
-            invariant,
-            final_condition,
-            labels,
-            currency,
-            steps,
-            hidden,
-            clients: clients?,
-        })
+        Some(Scenario { system: system?, clients: clients?, ..optional })
     }
 
     fn seed(&mut self, value: &TomlValue<'_>) -> Option<u64> {

@@ -198,11 +198,9 @@ impl FrontMatterReader<'_, '_> {
         value: &'v TomlValue<'t>,
     ) -> Option<Vec<(String, usize, &'v TomlValue<'t>)>> {
         let fields = self.table(value, "")?;
-        let entry = |(k, v): (&'v Spanned<_>, &'v TomlValue<'t>)| {
-            let key: &std::borrow::Cow<'t, str> = k.get_ref();
-            (key.to_string(), k.span().start, v)
-        };
-        let mut entries: Vec<_> = fields.table.iter().map(entry).collect();
+        let entries =
+            fields.table.iter().map(|(k, v)| (k.get_ref().to_string(), k.span().start, v));
+        let mut entries = Vec::from_iter(entries);
         entries.sort_by_key(|e| e.1);
         self.within(value, entries.len(), "entries", 0..=MOST_ITEMS)?;
         Some(entries)
@@ -306,11 +304,21 @@ impl FrontMatterReader<'_, '_> {
     }
 
     pub(super) fn id(&mut self, value: &TomlValue<'_>) -> Option<String> {
+        self.words_if(value, is_id, "an id of lower-case letters, digits and `-`")
+    }
+
+    /// Reads a text that must have a certain form, which `expected` describes.
+    pub(super) fn words_if(
+        &mut self,
+        value: &TomlValue<'_>,
+        has_form: fn(&str) -> bool,
+        expected: &str,
+    ) -> Option<String> {
         let text = self.words(value)?;
-        if is_id(&text) {
+        if has_form(&text) {
             return Some(text);
         }
-        self.unexpected(value, "an id of lower-case letters, digits and `-`");
+        self.unexpected(value, expected);
         None
     }
 
@@ -325,13 +333,11 @@ impl FrontMatterReader<'_, '_> {
     }
 
     pub(super) fn truth(&mut self, value: &TomlValue<'_>) -> Option<bool> {
-        match value.get_ref() {
-            DeValue::Boolean(truth) => Some(*truth),
-            _ => {
-                self.unexpected(value, "`true` or `false`");
-                None
-            }
+        let truth = value.get_ref().as_bool();
+        if truth.is_none() {
+            self.unexpected(value, "`true` or `false`");
         }
+        truth
     }
 
     /// Reads one of several fixed words.

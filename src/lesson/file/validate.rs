@@ -17,7 +17,7 @@ use super::source::Source;
 use super::toml_reader::short;
 use crate::assertion::{Assertion, EventRef};
 use crate::beat::Beat;
-use crate::exercise::{LessonTask, Predict};
+use crate::exercise::LessonTask;
 use crate::model::Lesson;
 use crate::variant::{BASE, Variant};
 
@@ -44,53 +44,44 @@ impl Checker<'_, '_, '_> {
             }
         }
         for draft in &words.beats {
-            if let Some(message) = unknown_variant(lesson, &draft.beat.variant) {
-                self.source.wrong(draft.variant_byte, message);
-            }
-            if let Some(message) =
-                draft.beat.beside.as_ref().and_then(|v| unknown_variant(lesson, v))
-            {
-                self.source.wrong(draft.beside_byte, message);
+            self.exists_at(lesson, &draft.beat.variant, draft.variant_byte);
+            if let Some(beside) = &draft.beat.beside {
+                self.exists_at(lesson, beside, draft.beside_byte);
             }
             self.deed(lesson, draft);
         }
         for (name, byte) in &words.runs {
-            if let Some(message) = unknown_variant(lesson, name) {
-                self.source.wrong(*byte, message);
-            }
+            self.exists_at(lesson, name, *byte);
         }
         self.evidence(lesson, words);
         for (index, task) in lesson.tasks.iter().enumerate() {
             self.task(lesson, index, task);
         }
         for (index, card) in lesson.cards.iter().enumerate() {
-            let index = index.to_string();
-            if let Some(message) = unknown_variant(lesson, &card.variant.text) {
-                self.wrong(&["card", &index, "variant"], 0, message);
-            }
+            self.exists(lesson, &card.variant.text, &["card", &index.to_string(), "variant"]);
         }
         self.debate(lesson);
         self.pin(lesson);
         self.race(lesson);
         self.sweeps(lesson, words);
         for (index, prediction) in lesson.predictions.iter().enumerate() {
-            if let Some(message) = unknown_variant(lesson, &prediction.variant) {
-                self.wrong(&["predict", &index.to_string(), "variant"], 0, message);
-            }
-            let same = |p: &&Predict| p.id == prediction.id;
-            if lesson.predictions.iter().take(index).any(|p| same(&p)) {
+            self.exists(lesson, &prediction.variant, &["predict", &index.to_string(), "variant"]);
+            if lesson.predictions.iter().take(index).any(|p| p.id == prediction.id) {
                 let message = format!("found the prediction `{}` twice", prediction.id);
                 self.wrong(&["predict", &index.to_string(), "id"], 0, message);
             }
         }
         // Hints would only distract from errors.
         if self.source.errors.is_empty() {
-            length::hints(
-                self.source,
-                lesson,
-                words,
-                self.base + find(self.tree, &["say"]).0.start,
-            );
+            let say_byte = self.base + find(self.tree, &["say"]).0.start;
+            length::hints(self.source, lesson, words, say_byte);
+        }
+    }
+
+    /// Reports a name in the text that is no variant's.
+    fn exists_at(&mut self, lesson: &Lesson, variant: &str, byte: usize) {
+        if let Some(message) = unknown_variant(lesson, variant) {
+            self.source.wrong(byte, message);
         }
     }
 
@@ -426,39 +417,21 @@ pub(super) fn unknown_variant(lesson: &Lesson, name: &str) -> Option<String> {
 /// The byte range of the value at this path, and whether the value is a string. Falls back to the
 /// longest existing prefix of the path. For a table, returns the range of its key.
 fn find(tree: &Spanned<DeTable<'_>>, path: &[&str]) -> (std::ops::Range<usize>, bool) {
-    let mut span = 0..0;
-    let mut table = Some(tree.get_ref());
-    let mut array = None;
-    let mut rest = path;
-    while let Some((key, tail)) = rest.split_first() {
-        let found = match (table, array) {
-            (Some(entries), _) => entry(entries, key),
-            (None, Some(items)) => {
-                let items: &toml::de::DeArray<'_> = items;
-                let index = key.parse().unwrap_or(usize::MAX);
-                items.get(index).map(|v| (v.span(), v))
+    let (mut span, mut inner) = (0..0, None::<&DeValue<'_>>);
+    for key in path {
+        let found = match inner {
+            None => entry(tree.get_ref(), key),
+            Some(DeValue::Table(table)) => entry(table, key),
+            Some(DeValue::Array(items)) => {
+                items.get(key.parse().unwrap_or(usize::MAX)).map(|item| (item.span(), item))
             }
-            _ => None,
+            Some(_) => None,
         };
-        let Some((key_span, value)) = found else {
-            return (span, false);
-        };
-        rest = tail;
-        (table, array) = (None, None);
-        match value.get_ref() {
-            DeValue::Table(inner) => {
-                span = key_span;
-                table = Some(inner);
-            }
-            DeValue::Array(items) => {
-                span = value.span();
-                array = Some(items);
-            }
-            DeValue::String(_) if rest.is_empty() => return (value.span(), true),
-            _ => span = value.span(),
-        }
+        let Some((key_span, value)) = found else { return (span, false) };
+        span = if value.get_ref().is_table() { key_span } else { value.span() };
+        inner = Some(value.get_ref());
     }
-    (span, false)
+    (span, inner.is_some_and(DeValue::is_str))
 }
 
 /// The entry with this key; a dotted key may be written as a table within a table.

@@ -1,5 +1,7 @@
 //! Parses the front matter's variants.
 
+use lockscope_narrate::adversary::capital;
+
 use super::toml_reader::{FrontMatterReader, TomlValue, is_id, short};
 use crate::variant::{BASE, Variant};
 
@@ -34,49 +36,32 @@ impl FrontMatterReader<'_, '_> {
 
     fn variant(&mut self, name: String, value: &TomlValue<'_>) -> Option<Variant> {
         let mut f = self.table(value, format!("the variant `{name}`"))?;
-        let title = self.optional(&mut f, "title", Self::words);
-        let system = self.optional(&mut f, "system", Self::words);
-        let locks = self.optional(&mut f, "locks", Self::names).unwrap_or_default();
-        let resources = self.optional(&mut f, "resources", Self::resources).unwrap_or_default();
-        let tables = self.optional(&mut f, "tables", Self::tables).unwrap_or_default();
-        let clients = self.optional(&mut f, "clients", Self::clients).unwrap_or_default();
-        let settings = self.optional(&mut f, "settings", Self::settings).unwrap_or_default();
-        let cells = self.optional(&mut f, "cells", Self::cells).unwrap_or_default();
-        let currency = self.optional(&mut f, "currency", Self::words);
-        let labels = self.optional(&mut f, "labels", Self::labels).unwrap_or_default();
-        let rows = self.optional(&mut f, "rows", Self::rows).unwrap_or_default();
-        let final_condition = self.optional(&mut f, "final", Self::words);
-        let invariant = self.optional(&mut f, "invariant", Self::words);
-        let gateway = self.optional(&mut f, "gateway", Self::truth).unwrap_or_default();
-        let edits = self.optional(&mut f, "edits", Self::lines).unwrap_or_default();
-        let expect = self.required_to_publish(&mut f, "expect", Self::lines).unwrap_or_default();
-        let shows = self.optional(&mut f, "shows", Self::words);
-        let at = self.optional(&mut f, "at", Self::line);
-        self.rest(f);
-        let title = title.unwrap_or_else(|| default_title(&name));
-        Some(Variant {
-            steps: Default::default(),
-            typed: false,
+        let variant = Variant {
+            title: self
+                .optional(&mut f, "title", Self::words)
+                .unwrap_or_else(|| default_title(&name)),
+            system: self.optional(&mut f, "system", Self::words),
+            locks: self.optional(&mut f, "locks", Self::names).unwrap_or_default(),
+            resources: self.optional(&mut f, "resources", Self::resources).unwrap_or_default(),
+            tables: self.optional(&mut f, "tables", Self::tables).unwrap_or_default(),
+            clients: self.optional(&mut f, "clients", Self::clients).unwrap_or_default(),
+            settings: self.optional(&mut f, "settings", Self::settings).unwrap_or_default(),
+            cells: self.optional(&mut f, "cells", Self::cells).unwrap_or_default(),
+            currency: self.optional(&mut f, "currency", Self::words),
+            labels: self.optional(&mut f, "labels", Self::labels).unwrap_or_default(),
+            rows: self.optional(&mut f, "rows", Self::rows).unwrap_or_default(),
+            final_condition: self.optional(&mut f, "final", Self::words),
+            invariant: self.optional(&mut f, "invariant", Self::words),
+            gateway: self.optional(&mut f, "gateway", Self::truth).unwrap_or_default(),
+            edits: self.optional(&mut f, "edits", Self::lines).unwrap_or_default(),
+            expect: self.required_to_publish(&mut f, "expect", Self::lines).unwrap_or_default(),
+            shows: self.optional(&mut f, "shows", Self::words),
+            at: self.optional(&mut f, "at", Self::line),
             name,
-            title,
-            system,
-            locks,
-            resources,
-            tables,
-            rows,
-            settings,
-            clients,
-            cells,
-            currency,
-            labels,
-            invariant,
-            final_condition,
-            gateway,
-            edits,
-            expect,
-            shows,
-            at,
-        })
+            ..Variant::default()
+        };
+        self.rest(f);
+        Some(variant)
     }
 }
 
@@ -87,7 +72,5 @@ pub fn default_base() -> Variant {
 
 /// `Own check` for `own-check`.
 fn default_title(name: &str) -> String {
-    let spaced = name.replace('-', " ");
-    let mut chars = spaced.chars();
-    chars.next().map(|c| c.to_uppercase().chain(chars).collect()).unwrap_or_default()
+    capital(&name.replace('-', " "))
 }
