@@ -210,10 +210,8 @@ fn is_unavoidable(arena: &Arena, strikes: &[Strike], loss: Loss) -> bool {
 fn renews_in_background(arena: &Arena) -> bool {
     let compiled = &arena.compiled;
     let has_tasks = compiled.plan.procs.iter().any(|process| process.tasks.len() > 1);
-    let registry = Registry::standard();
-    let by_library = registry.iter().any(|system| {
-        system.name() == compiled.scenario.system && system.renews_itself(&compiled.settings)
-    });
+    let system = Registry::standard().find(&compiled.scenario.system);
+    let by_library = system.is_some_and(|system| system.renews_itself(&compiled.settings));
     by_library || has_tasks && compiled.setup.renews
 }
 

@@ -21,6 +21,7 @@ const FIRST_REPEATS: u32 = 3;
 const MOST_REPEATS: u32 = 12;
 
 /// What one node does in answer to one message or timer.
+#[derive(Default)]
 pub(crate) struct Step {
     pub at: Micros,
     pub node: ProcId,
@@ -54,9 +55,10 @@ pub(crate) struct Roles<'a> {
 }
 
 /// How much it can matter whether a fault ends before or after a step.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub(crate) enum Bearing {
     /// The node only exchanges messages.
+    #[default]
     None,
     /// The node learns something, or refuses a request.
     Slight,
@@ -308,14 +310,8 @@ impl Trace {
                 node: *node,
                 event: id,
                 shape: Mix::default().with(node.0.into()),
-                context: Mix::default(),
-                datum: None,
-                serves: None,
-                values: Mix::default(),
-                bearing: Bearing::None,
                 sends: sent..sent,
-                executions: 0..0,
-                exits: false,
+                ..Step::default()
             });
         }
         let Some(step) = self.steps.last_mut() else { return };

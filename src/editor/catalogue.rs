@@ -75,9 +75,8 @@ impl Group {
         let begins = |word: &&Word| {
             split_first(&word.lines).0.eq_ignore_ascii_case(verb) && !FLOW.contains(&verb)
         };
-        let groups = CATALOGUE.iter().filter(begins).map(|word| word.group);
+        let mut groups = CATALOGUE.iter().filter(begins).map(|word| word.group);
         groups
-            .into_iter()
             .find(|group| matches!(group, Group::Keys | Group::Sql | Group::Recipe | Group::Queue))
     }
 

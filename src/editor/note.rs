@@ -51,6 +51,12 @@ pub enum Mend {
     Add(usize, String),
 }
 
+impl Note {
+    fn plain(line: usize, message: String) -> Note {
+        Note { line, message, mend: None, comparison: None }
+    }
+}
+
 impl Mend {
     /// The button's text. Backticks enclose code.
     pub fn label(&self) -> String {
@@ -90,24 +96,14 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
             .collect();
     };
     if let Some((line, comparison)) = pasted_file(text, words).filter(|_| !mistakes.is_empty()) {
-        return vec![Note {
-            line,
-            message: PASTED.into(),
-            mend: None,
-            comparison: Some(comparison),
-        }];
+        return vec![Note { comparison: Some(comparison), ..Note::plain(line, PASTED.into()) }];
     }
     let is_bare_lua =
         |own: &&Mistake| text.split('\n').nth(own.line).is_some_and(|code| code.contains(".call("));
     if let Some(first) =
         mistakes.iter().find(is_bare_lua).filter(|_| !text.to_ascii_uppercase().contains("EVAL"))
     {
-        return vec![Note {
-            line: first.line,
-            message: BARE_LUA.into(),
-            mend: None,
-            comparison: None,
-        }];
+        return vec![Note::plain(first.line, BARE_LUA.into())];
     }
     let (new, mut reasons) = rewrite(text, words);
     // What compiles needs no rewrite.
@@ -125,7 +121,7 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
     let mut notes = Vec::new();
     for (line, code) in lines.filter(|(line, _)| can_rewrite || !silent.contains(line)) {
         let here = |own: &&Mistake| own.line == line;
-        let said = |message| Note { line, message, mend: None, comparison: None };
+        let said = |message| Note::plain(line, message);
         let cause = causes.iter().copied().find(here);
         // A later line of a statement is no statement, whatever its first word.
         let is_first = start(line).is_none_or(|start| start == line);

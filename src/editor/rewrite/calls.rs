@@ -26,11 +26,8 @@ pub(super) fn set_apart(statements: Vec<Statement>, reasons: &mut Reasons) -> Ve
         reasons.insert(0, (line, OWN_LINE));
         let first = all.len();
         all.extend(lines.split('\n').map(|code| Statement {
-            line,
-            depth: depth + usize::from(code.starts_with(' ')),
-            code: code.trim().into(),
             comment: std::mem::take(&mut statement.comment),
-            is_verbatim: false,
+            ..Statement::new(line, depth + usize::from(code.starts_with(' ')), code.trim())
         }));
         if is_tail && lines.starts_with(' ') {
             all.swap(first - 1, first);

@@ -30,6 +30,10 @@ pub(super) struct Statement {
 }
 
 impl Statement {
+    pub fn new(line: usize, depth: usize, code: &str) -> Statement {
+        Statement { line, depth, code: code.into(), comment: String::new(), is_verbatim: false }
+    }
+
     pub fn is_code(&self) -> bool {
         !self.code.is_empty()
     }
@@ -50,25 +54,14 @@ pub(super) fn split(text: &str, reasons: &mut Reasons) -> Vec<Statement> {
                 if own.lines.start < end { end.max(own.lines.end) } else { end }
             };
             verbatim_until = all.iter().fold(line + 1, reach);
-            let (code, comment) = (lines[line..verbatim_until].join("\n"), String::new());
-            statements.push(Statement {
-                line,
-                depth: depth(written),
-                code,
-                comment,
-                is_verbatim: true,
-            });
+            let whole =
+                Statement::new(line, depth(written), &lines[line..verbatim_until].join("\n"));
+            statements.push(Statement { is_verbatim: true, ..whole });
             continue;
         }
         let mut say = |reason| reasons.push((line, reason));
         let first = statements.len();
-        let new = |depth, code: &str| Statement {
-            line,
-            depth,
-            code: code.into(),
-            comment: String::new(),
-            is_verbatim: false,
-        };
+        let new = |depth, code: &str| Statement::new(line, depth, code);
         let ((code, comment), mut depth) = (split_comment(written.trim()), depth(written));
         let is_right = comment.is_empty()
             || (code.is_empty() && comment.starts_with('#'))

@@ -58,14 +58,8 @@ impl Scene<'_> {
                 let line = self.run.compiled.line_of(client, word, *number)?;
                 // Otherwise the instruction is inside a given step.
                 let code = self.code(client, line).to_ascii_lowercase();
-                (
-                    line,
-                    if mentions(&code.to_ascii_lowercase(), &word.to_ascii_lowercase()) {
-                        "before"
-                    } else {
-                        "during"
-                    },
-                )
+                let is_named = mentions(&code, &word.to_ascii_lowercase());
+                (line, if is_named { "before" } else { "during" })
             }
             _ => (self.before(event).source_line(client, 0)?.1, "during"),
         };
