@@ -107,6 +107,10 @@ impl<K, V> Table<K, V> {
         self.0.iter().map(|pair| (&pair.0, &pair.1))
     }
 
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = (&K, &mut V)> {
+        self.0.iter_mut().map(|(key, value)| (&*key, value))
+    }
+
     /// The keys in order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator {
         self.0.iter().map(|pair| &pair.0)
@@ -142,13 +146,10 @@ impl<'a, K: Ord, V> TableEntry<'a, K, V> {
     /// Returns the value, first inserting the result of `make` if the entry is vacant.
     pub fn or_insert_with(self, make: impl FnOnce() -> V) -> &'a mut V {
         let TableEntry { table, key } = self;
-        let place = match table.place(&key) {
-            Ok(place) => place,
-            Err(place) => {
-                table.0.insert(place, (key, make()));
-                place
-            }
-        };
+        let place = table.place(&key).unwrap_or_else(|place| {
+            table.0.insert(place, (key, make()));
+            place
+        });
         &mut table.0[place].1
     }
 
@@ -166,12 +167,6 @@ impl<'a, K: Ord, V> TableEntry<'a, K, V> {
     }
 }
 
-impl<K, V> Table<K, V> {
-    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = (&K, &mut V)> {
-        self.0.iter_mut().map(|(key, value)| (&*key, value))
-    }
-}
-
 impl<K: Ord, V> Extend<(K, V)> for Table<K, V> {
     fn extend<I: IntoIterator<Item = (K, V)>>(&mut self, pairs: I) {
         for (key, value) in pairs {
@@ -183,9 +178,7 @@ impl<K: Ord, V> Extend<(K, V)> for Table<K, V> {
 impl<K: Ord, V> FromIterator<(K, V)> for Table<K, V> {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(pairs: I) -> Table<K, V> {
         let mut table = Table::new();
-        for (key, value) in pairs {
-            table.insert(key, value);
-        }
+        table.extend(pairs);
         table
     }
 }

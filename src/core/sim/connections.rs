@@ -210,8 +210,7 @@ impl<B: Clone> Network<B> {
 
     /// The incarnation of a process when the connection was opened.
     pub fn life_at_opening(&self, conn: ConnId, of: ProcId) -> u32 {
-        let conn = &self.conns[conn.0 as usize];
-        conn.lives[usize::from(conn.opener != of)]
+        self.conns[conn.0 as usize].lives[self.side(conn, of)]
     }
 
     /// Invalidates a connection after a message reached a dead process. Later messages on it match
@@ -255,13 +254,10 @@ impl<B: Clone> Network<B> {
         message.earliest = now.plus(travel);
         let at = message.earliest.max(stream.last_arrival);
         stream.last_arrival = at;
-        let slot = match self.free.pop() {
-            Some(slot) => slot,
-            None => {
-                self.store.push(None);
-                self.store.len() as Slot - 1
-            }
-        };
+        let slot = self.free.pop().unwrap_or_else(|| {
+            self.store.push(None);
+            self.store.len() as Slot - 1
+        });
         self.stream(conn, from).waiting.push_back(slot);
         self.store[slot as usize] = Some(message);
         self.in_flight += 1;
@@ -303,12 +299,10 @@ impl<B: Clone> Network<B> {
         let Some(message) = self.store[slot as usize].as_mut() else { return Arrival::Behind };
         message.due = true;
         let (conn, from, to) = (message.conn, message.from, message.to);
-        let cut = self.cuts[self.pair(from, to)] > 0;
-        let stream = self.stream(conn, from);
-        if stream.waiting.front() != Some(&slot) {
+        if self.stream(conn, from).waiting.front() != Some(&slot) {
             return Arrival::Behind;
         }
-        if cut { Arrival::Held } else { Arrival::Here(conn, from) }
+        if self.is_cut(from, to) { Arrival::Held } else { Arrival::Here(conn, from) }
     }
 
     /// Takes the first message of a stream, if it is due.

@@ -92,21 +92,18 @@ impl<D: Domain> World<D> {
     /// keeps its position in creation order.
     #[must_use]
     pub fn resuming_at(mut self, p: ProcId, at: Micros) -> World<D> {
-        let world = &mut self;
-        let proc = &mut world.kernel.procs[usize::from(p.0)];
+        let proc = &mut self.kernel.procs[usize::from(p.0)];
         let until = proc.halts[Halt::Pause as usize].replace(at);
-        let mut due = std::mem::take(&mut world.kernel.queue.heap).into_vec();
+        let mut due = std::mem::take(&mut self.kernel.queue.heap).into_vec();
         // A stop of another kind that ends at the same time has its own entry.
         let own = due.iter_mut().filter(|d| Some(d.at) == until && d.due == Due::Resume(p.0));
         if let Some(entry) = own.max_by_key(|d| d.created) {
             entry.at = at;
         }
-        world.kernel.queue.heap = BinaryHeap::from(due);
+        self.kernel.queue.heap = BinaryHeap::from(due);
         self
     }
-}
 
-impl<D: Domain> World<D> {
     /// Handles the next queue entry if it is due before `at`.
     pub fn step_before(&mut self, at: Micros, sink: &mut dyn Sink<D>) -> bool {
         self.kernel.tidy_queue();

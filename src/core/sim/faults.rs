@@ -56,7 +56,6 @@ impl<D: Domain> World<D> {
                 })
             }
             Fault::Set(settings) => {
-                self.kernel.settings = settings.clone();
                 for actor in &mut self.actors {
                     actor.on_settings(settings);
                 }

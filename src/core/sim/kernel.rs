@@ -22,7 +22,6 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) queue: Queue,
     pub(super) procs: Vec<Process<D::Body>>,
     pub(super) network: Network<D::Body>,
-    pub(super) settings: Rc<D::Settings>,
     pub(super) next_event: u32,
     pub(super) next_message: u32,
     pub(super) used: Vec<Option<EventId>>,

@@ -23,14 +23,12 @@ impl<D: Domain> Cx<'_, D> {
 
     /// This process's connection to `to`, opened if there is none.
     pub fn connect(&mut self, to: ProcId) -> ConnId {
-        let lives = [self.life(self.me), self.life(to)];
-        self.kernel.network.conn(self.me, to, lives)
+        self.kernel.network.conn(self.me, to, self.lives(to))
     }
 
     /// Opens a further connection to `to`. It stays in use until [`Cx::abandon_further`].
     pub(crate) fn connect_further(&mut self, to: ProcId) -> ConnId {
-        let lives = [self.life(self.me), self.life(to)];
-        self.kernel.network.open_further(self.me, to, lives)
+        self.kernel.network.open_further(self.me, to, self.lives(to))
     }
 
     pub(crate) fn abandon_further(&mut self, conn: ConnId) {
@@ -69,8 +67,7 @@ impl<D: Domain> Cx<'_, D> {
         for later in copies {
             let later = later.unwrap_or(self.kernel.network.latency(from, to));
             // The network makes the copy, so it does not count as a send.
-            let lives = [self.life(from), self.life(to)];
-            let apart = self.kernel.network.apart(from, to, lives);
+            let apart = self.kernel.network.apart(from, to, self.lives(to));
             let (body, numbered) = (message.body.clone(), (from, to, number));
             let copy = self.announce(apart, numbered, body, Some(id), |copy| What::Copy(copy, id));
             self.depart(copy, travel.plus(later), false);
@@ -129,8 +126,9 @@ impl<D: Domain> Cx<'_, D> {
         least.plus(Micros(up_to(draw, jitter.0)))
     }
 
-    fn life(&self, p: ProcId) -> u32 {
-        self.kernel.procs[usize::from(p.0)].life
+    /// The incarnations of this process and of a peer.
+    fn lives(&self, peer: ProcId) -> [u32; 2] {
+        [self.me, peer].map(|p| self.kernel.procs[usize::from(p.0)].life)
     }
 
     /// Abandons the connection to `peer`. The next request opens a new one.
@@ -206,19 +204,18 @@ impl<D: Domain> World<D> {
         let InFlight { id, from, to, conn, body, sent, .. } = message;
         let proc = &self.kernel.procs[usize::from(to.0)];
         let earlier_life = self.kernel.network.life_at_opening(conn, to) != proc.life;
-        if !proc.alive || proc.exited || earlier_life {
+        let is_gone = !proc.alive || proc.exited;
+        if is_gone || earlier_life {
             // The machine of a dead process refuses connections opened after the crash. Older
             // connections were reset at the crash. A machine without power, or behind a cut, sends
             // nothing.
             let refuses =
                 !proc.alive && !proc.dark && !earlier_life && !self.kernel.network.is_cut(to, from);
-            let answers = (proc.alive && !proc.exited) || refuses;
             let lost = self.kernel.emit(to, What::Lose(id), Causes::one(sent), sink);
-            if answers {
+            if !is_gone || refuses {
                 self.kernel.send_reset(to, conn, Micros::ZERO, lost);
             }
-            let proc = &self.kernel.procs[usize::from(to.0)];
-            if !proc.alive || proc.exited {
+            if is_gone {
                 self.kernel.network.outlive(conn, to);
             }
             return;

@@ -174,15 +174,12 @@ impl<B> Process<B> {
     /// Starts or stops each clock to match the active stops. Returns true if any clock changed.
     pub(super) fn set_clocks(&mut self, now: Micros) -> bool {
         let before = self.clocks;
-        let open = |kind: ClockKind| {
-            let all = Halt::ALL.into_iter().zip(self.halts);
-            all.into_iter().any(|(halt, until)| until.is_some() && halt.stops(kind))
+        let is_stopped = |kind| {
+            Halt::ALL.into_iter().any(|how| self.halts[how as usize].is_some() && how.stops(kind))
         };
-        let (wall, mono, boot) =
-            (open(ClockKind::Wall), open(ClockKind::Mono), open(ClockKind::Boot));
-        self.clocks.wall.stop(now, wall);
-        self.clocks.mono.stop(now, mono);
-        self.clocks.boot.stop(now, boot);
+        self.clocks.wall.stop(now, is_stopped(ClockKind::Wall));
+        self.clocks.mono.stop(now, is_stopped(ClockKind::Mono));
+        self.clocks.boot.stop(now, is_stopped(ClockKind::Boot));
         self.clocks != before
     }
 

@@ -12,12 +12,6 @@ pub struct Causes([u32; 3]);
 /// No event has this id: a run ends long before.
 const NOBODY: u32 = u32::MAX;
 
-impl Default for Causes {
-    fn default() -> Causes {
-        Causes::NONE
-    }
-}
-
 impl Causes {
     /// No cause within the run. The event comes from an edit or the start.
     pub const NONE: Causes = Causes([NOBODY; 3]);

@@ -106,13 +106,9 @@ impl<'a> Scanner<'a> {
 
     /// Takes the next token, or reports that `expected` is missing.
     pub fn take(&mut self, expected: &str) -> Result<Lexeme<'a>, LineError> {
-        match self.peek() {
-            Some(token) => {
-                self.next += 1;
-                Ok(token)
-            }
-            None => Err(self.expected(expected)),
-        }
+        let token = self.peek().ok_or_else(|| self.expected(expected))?;
+        self.next += 1;
+        Ok(token)
     }
 
     /// Takes the next token if it is `text`.
@@ -195,8 +191,7 @@ impl<'a> Scanner<'a> {
 
     /// Takes a whole number, not negative.
     pub fn number(&mut self, what: &str) -> Result<u32, LineError> {
-        let token = self.peek().ok_or_else(|| self.expected(what))?;
-        let number = token.text.parse().map_err(|_| self.expected(what))?;
+        let number = self.peek_text().parse().map_err(|_| self.expected(what))?;
         self.next += 1;
         Ok(number)
     }

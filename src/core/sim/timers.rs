@@ -62,11 +62,8 @@ impl<D: Domain> Kernel<D> {
     pub(super) fn replan_timers(&mut self, p: ProcId) {
         let index = usize::from(p.0);
         for slot in 0..self.procs[index].timers.len() {
-            let id = TimerId {
-                slot: slot as u32,
-                generation: self.procs[index].timers[slot].generation,
-            };
             let proc = &self.procs[index];
+            let id = TimerId { slot: slot as u32, generation: proc.timers[slot].generation };
             // A timer that has come due stays due, even if the clock is set back.
             let is_deferred =
                 |k: &(usize, _)| matches!(&k.1, Deferred::Timer(timer) if *timer == id);

@@ -139,7 +139,6 @@ impl<D: Domain> World<D> {
             now: Micros::ZERO,
             queue: Queue::new(),
             network,
-            settings: plan.settings.clone(),
             next_event: 0,
             next_message: 0,
             used: vec![None; plan.edits.len()],
