@@ -67,8 +67,7 @@ impl History {
                     let last = record.writes.last().filter(|last| last.value != value);
                     let own_later = last.filter(|last| {
                         let other = self.names[last.section];
-                        (other.client, other.task) == (section.client, section.task)
-                            && other > section
+                        other.shares_task_with(section) && other > section
                     });
                     let own_later = own_later.map(|last| last.event);
                     ruling.lost = record.replaces_unread(whole, number, ordinal).or(own_later);

@@ -63,6 +63,10 @@ impl Section {
     pub(super) fn by_age(self) -> (u32, Section) {
         (self.number, self)
     }
+
+    pub(super) fn shares_task_with(self, other: Section) -> bool {
+        (self.client, self.task) == (other.client, other.task)
+    }
 }
 
 /// What a line does to a cell.

@@ -84,7 +84,7 @@ impl Judge {
             What::Resume => self.resumed(event.node, at),
             What::Crash(_) => self.crash(id, at, event.node),
             What::Restart => {
-                self.dead.insert(event.node, false);
+                self.dead.remove(&event.node);
                 self.tables.restarted.insert(event.node);
                 for task in self.tasks.of_client(event.node) {
                     task.conclude_all(&mut self.ledger);
@@ -93,7 +93,7 @@ impl Judge {
             }
             What::End(0) => {
                 self.exits.insert(event.node, at);
-                self.dead.insert(event.node, true);
+                self.dead.insert(event.node);
                 self.stop_acting(id, at, event.node, None);
                 self.grants.bury(at, event.node);
                 self.hang_up(event.node, None, at);
@@ -247,7 +247,7 @@ pub struct Judge {
     refused: Table<(LockId, ProcId), bool>,
     trips: Table<ProcId, u64>,
     released: Table<(LockId, ProcId), bool>,
-    dead: Table<ProcId, bool>,
+    dead: Set<ProcId>,
     paused: Table<ProcId, Micros>,
     holder_crashes: Vec<(Micros, LockId)>,
     grant_moments: Vec<(Micros, LockId)>,
@@ -287,7 +287,7 @@ impl Judge {
             self.out.verdict.double_grant += 1;
             self.out.findings.push(Finding::DoubleGrant { event: grant.0 });
         }
-        if self.dead.get(&whose.1).copied().unwrap_or(false) {
+        if self.is_gone(whose.1) {
             // The client crashed or exited after sending the request.
             self.grants.bury(at, whose.1);
         }
@@ -392,7 +392,7 @@ impl Judge {
         if let TruthEnd::Removed(by) = why {
             self.out.verdict.foreign_release += u64::from(by != client);
         }
-        let lives = died.is_none() && !self.dead.get(&client).copied().unwrap_or(false);
+        let lives = died.is_none() && !self.is_gone(client);
         let sent_release = self.released.get(&(lock, client)).copied().unwrap_or(false);
         if matches!(why, TruthEnd::Expired(_)) && lives && !sent_release {
             self.out.verdict.false_expiry += 1;
@@ -468,13 +468,11 @@ impl Judge {
             }
             return;
         };
-        self.request_over(lock, client, ask, &request, at);
+        self.request_over((lock, client, ask), &request, at);
         if ask == Ask::Acquire {
             // The sub-requests of an acquire end with it, answered or not.
             for part in [Ask::Enter, Ask::Find, Ask::List, Ask::Watch, Ask::WatchAll] {
-                if let Some(request) = self.requests.remove(&(lock, client, part)) {
-                    self.request_over(lock, client, part, &request, at);
-                }
+                self.end_request((lock, client, part), at);
             }
         }
         let failed = outcome != Outcome::Ok;
@@ -504,11 +502,15 @@ impl Judge {
         }
     }
 
+    fn end_request(&mut self, (lock, client, ask): (LockId, ProcId, Ask), at: Micros) {
+        if let Some(request) = self.requests.remove(&(lock, client, ask)) {
+            self.request_over((lock, client, ask), &request, at);
+        }
+    }
+
     fn request_over(
         &mut self,
-        lock: LockId,
-        client: ProcId,
-        ask: Ask,
+        (lock, client, ask): (LockId, ProcId, Ask),
         request: &LockRequest,
         at: Micros,
     ) {
@@ -532,7 +534,7 @@ impl Judge {
     }
 
     fn crash(&mut self, id: EventId, at: Micros, client: ProcId) {
-        self.dead.insert(client, true);
+        self.dead.insert(client);
         self.disturbed.insert(client);
         self.crashed.insert(client);
         self.memory.forget(client);
@@ -562,9 +564,7 @@ impl Judge {
         let its = |k: &&(LockId, ProcId, Ask)| k.1 == client && lock.is_none_or(|l| l == k.0);
         let open: Vec<(LockId, ProcId, Ask)> = self.requests.keys().filter(its).copied().collect();
         for key in open {
-            if let Some(request) = self.requests.remove(&key) {
-                self.request_over(key.0, key.1, key.2, &request, at);
-            }
+            self.end_request(key, at);
         }
     }
 }

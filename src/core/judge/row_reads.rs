@@ -33,10 +33,14 @@ struct RowRead {
 }
 
 impl RowRead {
+    fn new(query: RowQuery, row: Option<Vec<i64>>, columns: u64, is_reservation: bool) -> RowRead {
+        RowRead { query, row, columns, outdated: Vec::new(), is_reservation, is_past: false }
+    }
+
     fn is_of_task(&self, query: &RowQuery) -> bool {
-        let (own, other) = (self.query.section, query.section);
         !self.is_past
-            && (own.client, own.task, self.query.table) == (other.client, other.task, query.table)
+            && self.query.section.shares_task_with(query.section)
+            && self.query.table == query.table
     }
 
     /// Applies a committed change of these columns.
@@ -131,15 +135,7 @@ impl RowReads {
             }
             read.query.section == query.section && (read.columns != 0 || read.row.is_none())
         });
-        let (query, row) = (query.clone(), row.map(<[i64]>::to_vec));
-        let mut read = RowRead {
-            query,
-            row,
-            columns,
-            outdated: Vec::new(),
-            is_reservation: false,
-            is_past: false,
-        };
+        let mut read = RowRead::new(query.clone(), row.map(<[i64]>::to_vec), columns, false);
         if let (Some(snapshot), Some(commits)) = (read.query.snapshot, &self.commits) {
             for unseen in &commits[commits.partition_point(|commit| commit.committed < snapshot)..]
             {
@@ -158,15 +154,7 @@ impl RowReads {
         let query = change.write.query.clone();
         self.reads.retain(|read| !(read.is_reservation && read.is_of_task(&query)));
         if is_reservation {
-            let (row, outdated) = (change.values.clone(), Vec::new());
-            self.reads.push(RowRead {
-                query,
-                row,
-                columns: u64::MAX,
-                outdated,
-                is_reservation,
-                is_past: false,
-            });
+            self.reads.push(RowRead::new(query, change.values.clone(), u64::MAX, true));
         }
     }
 

@@ -200,7 +200,7 @@ impl Sections {
     /// Whether no section is in the middle of changing what a condition reads.
     pub fn are_at_rest(&self, reads_rows: bool) -> bool {
         let is_aside = |section: &Section| {
-            self.all.get(&section.by_age()).is_some_and(|state| {
+            self.get(*section).is_some_and(|state| {
                 state.uses == (true, false) && (!reads_rows || state.writes.is_empty())
             })
         };

@@ -248,8 +248,7 @@ impl Progress {
         let earlier = index.map(|index| self.row_waits.remove(index));
         let (since, failures, timeouts) =
             earlier.map_or((at, 0, 0), |wait| (wait.since, wait.failures, wait.timeouts));
-        let last = self.row_waits.len();
-        self.row_waits.push(RowWait {
+        self.row_waits.push_mut(RowWait {
             client,
             blockers,
             since,
@@ -258,8 +257,7 @@ impl Progress {
             from: at,
             failures,
             timeouts,
-        });
-        &mut self.row_waits[last]
+        })
     }
 
     /// A statement begins to wait.

@@ -230,14 +230,14 @@ impl Testimony {
     pub fn client(&self) -> Option<ProcId> {
         match self {
             Testimony::Own(own) => own.client,
-            Testimony::Grant { client, .. } => Some(*client),
-            Testimony::Refuse(_, client, ..)
+            Testimony::Grant { client, .. }
+            | Testimony::Lapse { client, .. }
+            | Testimony::Refuse(_, client, ..)
             | Testimony::Decline(_, client, _)
             | Testimony::Queue(_, client, _)
             | Testimony::Wake(_, client) => Some(*client),
             Testimony::Keep { of, .. } => of.map(|of| of.0),
             Testimony::Watched { watcher, .. } => Some(*watcher),
-            Testimony::Lapse { client, .. } => Some(*client),
             _ => self.at_resource().map(|op| op.section.client),
         }
     }
@@ -398,7 +398,8 @@ impl Testimony {
     /// The remaining content as numbers, to compare what a node saw in two runs. Event ids are
     /// omitted because only an observer has them.
     pub fn details(&self) -> [i64; 3] {
-        let at = |op: &Operation| [i64::from(op.cell.0), i64::from(op.section.number)];
+        let at =
+            |op: &Operation, value| [i64::from(op.cell.0), i64::from(op.section.number), value];
         let outcome = |o: Outcome| o as i64;
         match self {
             Testimony::Own(own) => {
@@ -414,14 +415,12 @@ impl Testimony {
             Testimony::Close(section, why) => [i64::from(section.number), *why as i64, 0],
             Testimony::Begin(section) => [i64::from(section.number), 0, 0],
             Testimony::Job { job, .. } => [i64::from(*job), 0, 0],
-            Testimony::Write(op, write) | Testimony::Accept(op, write, ..) => {
-                [at(op)[0], at(op)[1], write.value]
+            Testimony::Write(op, write) | Testimony::Accept(op, write, ..) => at(op, write.value),
+            Testimony::Serve(op, version, value) => {
+                [i64::from(op.cell.0), i64::from(*version), *value]
             }
-            Testimony::Serve(op, version, value) => [at(op)[0], i64::from(*version), *value],
-            Testimony::Reject(op, write, _) => {
-                [at(op)[0], at(op)[1], write.map_or(0, |w| w.0.value)]
-            }
-            Testimony::Read(op) => [at(op)[0], at(op)[1], 0],
+            Testimony::Reject(op, write, _) => at(op, write.map_or(0, |w| w.0.value)),
+            Testimony::Read(op) => at(op, 0),
             Testimony::Grant { term, mode, woken, .. } => {
                 [term.map_or(0, |t| t.0 as i64), *mode as i64, i64::from(*woken)]
             }

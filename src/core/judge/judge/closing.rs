@@ -64,7 +64,7 @@ impl Judge {
             if ask == Ask::Renew && overdue {
                 *self.out.verdict.renewal_failures.get_or_insert(0) += 1;
             }
-            self.request_over(lock, client, ask, &request, end);
+            self.request_over((lock, client, ask), &request, end);
         }
     }
 

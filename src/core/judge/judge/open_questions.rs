@@ -39,7 +39,7 @@ impl Judge {
         }
     }
 
-    fn has_effects(&self, client: ProcId, end: Micros) -> bool {
+    pub(super) fn has_effects(&self, client: ProcId, end: Micros) -> bool {
         let last = self.progress.last_sign(client, false);
         last.is_some_and(|last| end.since(last) < self.patience_with(client))
     }

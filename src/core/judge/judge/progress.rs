@@ -263,15 +263,11 @@ impl Judge {
     /// Whether a client keeps failing at a pool whose users have no effect. A lock's holder computes
     /// in place of its standby, but a session's user does not do the work of those that it keeps out.
     fn is_starved(&self, wait: &RowWait, end: Micros) -> bool {
-        let has_effects = |&user: &ProcId| {
-            let last = self.progress.last_sign(user, false);
-            last.is_some_and(|last| end.since(last) < self.patience_with(user))
-        };
         wait.is_for_pool
             && wait.is_repeated()
             && end.since(wait.since) >= PATIENCE
             && !self.progress.wants_lock(wait.client)
-            && !wait.blockers.iter().any(has_effects)
+            && !wait.blockers.iter().any(|user| self.has_effects(*user, end))
     }
 
     /// The holders of a lock, and whether each has crashed since it got it.
@@ -316,7 +312,7 @@ impl Judge {
     }
 
     pub(super) fn is_gone(&self, client: ProcId) -> bool {
-        self.dead.get(&client).copied().unwrap_or(false)
+        self.dead.contains(&client)
     }
 
     /// Whether a client computes now, has had an effect lately, or has no message to handle.

@@ -332,9 +332,7 @@ impl Judge {
     /// The task's later write that was rejected, because it tested a cell that this write changes
     /// only now. If the task makes that write again, nothing is lost.
     fn overtaken(&mut self, op: &Operation) -> Option<EventId> {
-        let own = |other: &Overtaker| {
-            (other.section.client, other.section.task) == (op.section.client, op.section.task)
-        };
+        let own = |other: &Overtaker| other.section.shares_task_with(op.section);
         let repeats = |other: &mut Overtaker| {
             own(other) && other.cell == op.cell && other.section <= op.section
         };

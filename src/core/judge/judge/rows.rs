@@ -291,8 +291,8 @@ impl Judge {
     ) -> Option<EventId> {
         let write = &change.write;
         let own = |other: &RowWrite| {
-            let (a, b) = (other.attempt.section, write.attempt.section);
-            (a.client, a.task, other.query.table) == (b.client, b.task, write.query.table)
+            other.attempt.section.shares_task_with(write.attempt.section)
+                && other.query.table == write.query.table
         };
         let place = |write: &RowWrite| (write.attempt.section, write.attempt.number);
         let later = self.tables.latest.iter().find(|(other, key, _)| {
@@ -328,10 +328,9 @@ impl Judge {
             (attempt.section, RowId { table: change.write.query.table, id: change.id });
         let progress = &mut self.progress;
         self.tables.reservations.retain(|reservation| {
-            let is_own = (reservation.section.client, reservation.section.task)
-                == (section.client, section.task);
-            let is_own =
-                is_own && reservation.row.table == row.table && reservation.stopped.is_none();
+            let is_own = reservation.section.shares_task_with(section)
+                && reservation.row.table == row.table
+                && reservation.stopped.is_none();
             if reservation.row == row {
                 progress.unblock(reservation.section.client);
             }
