@@ -43,7 +43,7 @@ impl RunKey {
 }
 
 /// A run that a learner made.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
 pub struct Branch {
     /// The logical timestamp of the last change. In a merge, the larger one wins.
     pub changed: u64,
@@ -124,26 +124,11 @@ impl Branches {
     /// Records that a run is on screen. Returns whether this created a branch.
     pub fn visit(&mut self, run_key: &RunKey, event: Option<u32>, at: Micros) -> bool {
         let id = run_key.id();
-        let place = self.place(id);
-        if place.is_ok_and(|i| self.all.get(i).is_some_and(|b| !b.gone)) {
+        if self.get(id).is_some() {
             return false;
         }
-        let changed = self.tick();
-        let branch = Branch {
-            changed,
-            gone: false,
-            id,
-            made: changed,
-            name: None,
-            run_key: run_key.clone(),
-            event,
-            at,
-            told: false,
-        };
-        match place {
-            Ok(i) => self.all[i] = branch,
-            Err(i) => self.all.insert(i, branch),
-        }
+        let (changed, run_key) = (self.tick(), run_key.clone());
+        self.put(Branch { changed, id, made: changed, run_key, event, at, ..Branch::default() });
         self.prune(id);
         true
     }
@@ -174,7 +159,10 @@ impl Branches {
     /// Brings a deleted branch back.
     pub fn revive(&mut self, branch: Branch) {
         let changed = self.tick();
-        let branch = Branch { changed, gone: false, ..branch };
+        self.put(Branch { changed, gone: false, ..branch });
+    }
+
+    fn put(&mut self, branch: Branch) {
         match self.place(branch.id) {
             Ok(i) => self.all[i] = branch,
             Err(i) => self.all.insert(i, branch),
@@ -198,7 +186,7 @@ impl Branches {
         for branch in &other.all {
             self.insert(branch.clone());
         }
-        self.clock = self.clock.max(other.clock);
+        self.hear(other.clock);
         self.prune(0);
         self.all != before
     }
@@ -226,11 +214,8 @@ impl Branches {
         self.clock = self.clock.max(branch.changed).max(branch.made);
         match self.place(branch.id) {
             Err(i) => self.all.insert(i, branch),
-            Ok(i) => {
-                if let Some(own) = self.all.get_mut(i).filter(|own| **own < branch) {
-                    *own = branch;
-                }
-            }
+            Ok(i) if self.all[i] < branch => self.all[i] = branch,
+            Ok(_) => {}
         }
     }
 
@@ -259,17 +244,8 @@ impl Branches {
 
 /// Turns a branch into a tombstone, which keeps only the id and timestamps.
 fn bury(branch: &mut Branch) {
-    *branch = Branch {
-        changed: branch.changed,
-        gone: true,
-        id: branch.id,
-        made: branch.made,
-        name: None,
-        run_key: RunKey::default(),
-        event: None,
-        at: Micros::ZERO,
-        told: false,
-    };
+    let Branch { changed, id, made, .. } = *branch;
+    *branch = Branch { changed, gone: true, id, made, ..Branch::default() };
 }
 
 /// Normalises a name's whitespace and limits its length. Returns `None` for a blank name.

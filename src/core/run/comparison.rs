@@ -32,10 +32,7 @@ impl Divergence {
         };
         let count = own.iter().zip(other).take_while(same).count();
         let at = |run: &Run| run.record.events.get(count).map(|e| e.at);
-        let first = match (at(here), at(there)) {
-            (Some(a), Some(b)) => a.min(b),
-            (one, two) => one.or(two)?,
-        };
+        let first = [at(here), at(there)].into_iter().flatten().min()?;
         let event = |run: &Run| at(run).map(|_| EventId(count as u32));
         Some(Divergence { here: event(here), there: event(there), at: first })
     }

@@ -178,34 +178,23 @@ pub fn lengthen(short: &str, nodes: &[String]) -> Vec<Result<String, String>> {
     if short.is_empty() {
         return Vec::new();
     }
-    let mut edits = short.split(BETWEEN).map(|one| lengthen_one(one, nodes));
-    edits.by_ref().take(super::MOST_EDITS + 1).collect()
+    short.split(BETWEEN).take(super::MOST_EDITS + 1).map(|one| lengthen_one(one, nodes)).collect()
 }
 
 fn shorten_one(text: &str, nodes: &[String], out: &mut String) {
     let mut rest = text;
     while !rest.is_empty() {
-        let of = |pieces: &[&'static str], first: usize| {
-            let found =
-                pieces.iter().enumerate().filter_map(|(i, p)| Some((i + first, begins(rest, p)?)));
-            // The longest match wins. On a tie, the first one wins.
-            found.fold((0, 0), |best, (i, taken)| if taken > best.1 { (i, taken) } else { best })
-        };
-        let (few, many) = (of(&FEW, 0), of(MANY, FEW.len()));
-        let named = nodes
-            .iter()
-            .enumerate()
-            .filter(|(i, n)| *i < LETTERS.len() && rest.starts_with(n.as_str()));
-        let node =
-            named.fold((0, 0), |best, (i, n)| if n.len() > best.1 { (i, n.len()) } else { best });
+        let few = longest(&mut FEW.iter().map(|piece| begins(rest, piece)));
+        let many = longest(&mut MANY.iter().map(|piece| begins(rest, piece)));
+        let named = nodes.iter().take(LETTERS.len());
+        let node = longest(&mut named.map(|id| rest.starts_with(id).then_some(id.len())));
         let taken = if node.1 > few.1.max(many.1) {
             push_node(node.0, out);
             node.1
         } else if many.1 > few.1 {
-            let index = many.0 - FEW.len();
-            push(MANY_PIECES + index / LETTERS.len(), out);
-            push(index % LETTERS.len(), out);
-            push_numbers(MANY.get(index).copied().unwrap_or_default(), rest, out);
+            push(MANY_PIECES + many.0 / LETTERS.len(), out);
+            push(many.0 % LETTERS.len(), out);
+            push_numbers(MANY.get(many.0).copied().unwrap_or_default(), rest, out);
             many.1
         } else if few.1 > 0 {
             push(few.0, out);
@@ -216,6 +205,12 @@ fn shorten_one(text: &str, nodes: &[String], out: &mut String) {
         };
         rest = rest.get(taken..).unwrap_or_default();
     }
+}
+
+/// The index and the length of the longest match. On a tie, the first one wins.
+fn longest(lengths: &mut dyn Iterator<Item = Option<usize>>) -> (usize, usize) {
+    let all = lengths.map(Option::unwrap_or_default).enumerate();
+    all.fold((0, 0), |best, next| if next.1 > best.1 { next } else { best })
 }
 
 /// The length in bytes of a piece's match at the start of a text.
@@ -453,20 +448,11 @@ mod tests {
             [Err("its character 1 is invalid".into()), Ok(edits[1].clone())]
         );
         assert!(lengthen(".", &nodes()).iter().all(Result::is_err));
-        assert!(lengthen("x", &nodes()[..1])[0].is_err_and_says("there are only 1"));
-        assert!(lengthen("8_", &nodes())[0].is_err_and_says("newer version"));
-        assert!(lengthen(&"i".repeat(3_000), &nodes())[0].is_err_and_says("too large"));
+        let error = |short: &str, nodes: &[String]| lengthen(short, nodes).remove(0).unwrap_err();
+        assert!(error("x", &nodes()[..1]).contains("there are only 1"));
+        assert!(error("8_", &nodes()).contains("newer version"));
+        assert!(error(&"i".repeat(3_000), &nodes()).contains("too large"));
         assert!(lengthen(&"A.".repeat(3_000), &nodes()).len() < 300);
-    }
-
-    trait Says {
-        fn is_err_and_says(&self, words: &str) -> bool;
-    }
-
-    impl Says for Result<String, String> {
-        fn is_err_and_says(&self, words: &str) -> bool {
-            self.as_ref().is_err_and(|e| e.contains(words))
-        }
     }
 
     #[test]

@@ -246,29 +246,21 @@ impl ParsedLink {
         let link = &mut self.link;
         match key {
             "file" if value == "1" => link.own_file = true,
-            "edition" => link.edition = value.parse().ok().filter(|e| *e >= FIRST_EDITION),
-            "time" => link.time = Micros::parse(value),
+            "edition" if let Ok(edition @ FIRST_EDITION..) = value.parse() => {
+                link.edition = Some(edition)
+            }
+            "time" if let Some(time) = Micros::parse(value) => link.time = Some(time),
             "part" if is_part(value) => link.part = Some(value.into()),
             "run" => link.variant = Some(decode(value)),
             "level" => link.level = Some(decode(value)),
             "view" => link.view = Some(decode(value)),
-            "seed" => link.seed = value.parse().ok(),
-            "event" => link.event = number(value),
+            "seed" if let Ok(seed) = value.parse() => link.seed = Some(seed),
+            "event" if let Some(event) = number(value) => link.event = Some(event),
             "e" => self.short = Some(decode(value)),
             "edits" if value.is_empty() => link.edits = Some(Vec::new()),
             // Some programs percent-encode `;`. No edit contains one, so decode before splitting.
             "edits" => link.edits = Some(decode(value).split(';').map(String::from).collect()),
             _ => self.unread.push(decode(pair)),
-        }
-        let lost = match key {
-            "edition" => link.edition.is_none(),
-            "seed" => link.seed.is_none(),
-            "event" => link.event.is_none(),
-            "time" => link.time.is_none(),
-            _ => false,
-        };
-        if lost {
-            self.unread.push(decode(pair));
         }
     }
 }

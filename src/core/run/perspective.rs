@@ -103,10 +103,9 @@ impl PerspectiveSink<'_> {
         &mut self,
         events: std::ops::Range<u32>,
         now: ClockReadings,
-        stood: bool,
+        mut stood: bool,
         stands: bool,
     ) {
-        let mut stood = stood;
         for id in events.clone().map(EventId) {
             let event = self.run.record.event(id);
             if event.node != self.node {

@@ -84,11 +84,7 @@ impl Run {
             if std::mem::replace(&mut known, world.events()) < known && world.cost() >= next {
                 if keyframes.len() >= MOST_KEYFRAMES {
                     // In a long run, drop every other keyframe and double the interval.
-                    let mut index = 0;
-                    keyframes.retain(|_| {
-                        index += 1;
-                        index % 2 == 1
-                    });
+                    keyframes = keyframes.into_iter().step_by(2).collect();
                     every *= 2;
                 }
                 keyframes.push(world.clone());

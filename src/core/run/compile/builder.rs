@@ -47,13 +47,7 @@ impl Builder<'_> {
     }
 
     pub(super) fn span(&mut self, path: &[&str], text: &str) -> Option<Micros> {
-        match Micros::read(text) {
-            Ok(span) => Some(span),
-            Err(message) => {
-                self.wrong(path, 0, message);
-                None
-            }
-        }
+        Micros::read(text).map_err(|message| self.wrong(path, 0, message)).ok()
     }
 }
 

@@ -206,27 +206,20 @@ impl Builder<'_> {
         for (cell, value) in &s.cells {
             add(names.database.or(names.find("resource")), cell, *value, LockId(0), names);
         }
-        let mut unknown = Vec::new();
         for (id, resource) in &s.resources {
             let guard = match &resource.lock {
                 None => Some(0),
                 Some(lock) => s.locks.iter().position(|l| l == lock),
             };
             let guard = guard.unwrap_or_else(|| {
-                unknown.push(id.clone());
+                let known = list(s.locks.iter().map(String::as_str));
+                let message = format!("no such lock; the locks are {known}");
+                self.wrong(&["resources", id, "lock"], 0, message);
                 0
             });
             for (cell, value) in &resource.cells {
                 add(names.find(id), cell, *value, LockId(guard as u16), names);
             }
-        }
-        for id in unknown {
-            let known = list(s.locks.iter().map(String::as_str));
-            self.wrong(
-                &["resources", &id, "lock"],
-                0,
-                format!("no such lock; the locks are {known}"),
-            );
         }
         self.check_cells(names);
         vocabulary.cells.clone_from(&names.cells);
@@ -269,11 +262,8 @@ fn label_of(id: &str) -> String {
         if index > 0 {
             label.push(' ');
         }
-        if index == 0 || word.len() == 1 {
-            label.push(first.to_ascii_uppercase());
-        } else {
-            label.push(first);
-        }
+        let is_capital = index == 0 || word.len() == 1;
+        label.push(if is_capital { first.to_ascii_uppercase() } else { first });
         label.push_str(chars.as_str());
     }
     label

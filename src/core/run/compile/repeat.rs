@@ -40,9 +40,7 @@ impl Compiled {
         let has_ended = !sink.hit_limit && (world.is_dry() || world.unfinished().is_empty());
         (self.finish(sink.judge, &world), has_ended)
     }
-}
 
-impl Compiled {
     /// Adds the last of these edits, which the plan does not have yet. They must be valid faults.
     pub fn extend(&self, plan: &mut Plan<Locks>, edits: &[Edit]) {
         place_edits(plan, &self.names, edits, Vec::new());

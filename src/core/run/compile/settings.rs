@@ -82,8 +82,7 @@ impl Builder<'_> {
         let mut later = Vec::new();
         for (index, edit) in edits.iter().enumerate() {
             let Some((key, value, at)) = edit.setting() else { continue };
-            let path = ["edits".to_string(), index.to_string()];
-            let path = [path[0].as_str(), path[1].as_str()];
+            let path = ["edits", &index.to_string()];
             let text = texts.get(index).map_or("", String::as_str);
             let mut scratch = settings.clone();
             let set = if at.is_none() { settings.set(key, value) } else { scratch.set(key, value) };

@@ -164,11 +164,8 @@ impl EditParser<'_> {
 
     /// The error for an instruction name without its `#n`. The message suggests the corrected line.
     fn missing_ordinal(&self, word: &str) -> EditError {
-        let line = self.s.line();
-        let at = self.s.peek().map_or(line.chars().count(), |token| token.at);
-        let chars = || line.chars();
-        let before: String = chars().take(at).collect();
-        let after: String = chars().skip(at).collect();
+        let (line, after) = (self.s.line(), self.s.rest());
+        let before = &line[..line.len() - after.len()];
         let mended = format!("{}#1 {after}", before.trim_end());
         let first = format!("which `{word}` it is, by its number: `{}`", mended.trim_end());
         self.s.expected(&first)

@@ -58,12 +58,7 @@ impl<'r> Walk<'r> {
             }
             Finding::Duplicate { job, .. } => {
                 let same = |n: &Testimony| matches!(n, Testimony::Job { job: j, .. } if j == job);
-                let mut before = self.before();
-                before
-                    .find(|(_, e)| e.note().is_some_and(same))
-                    .map(|(id, _)| id)
-                    .into_iter()
-                    .collect()
+                self.latest(|e| e.note().is_some_and(same)).into_iter().collect()
             }
             Finding::LegitRejected { .. }
             | Finding::InvariantBroken { .. }

@@ -81,43 +81,35 @@ pub fn refuser(run: &Run, id: EventId) -> Option<EventId> {
 impl Walk<'_> {
     fn of_note(&self, note: &Testimony) -> Vec<EventId> {
         let me = self.event.node;
-        match note {
+        let further = match note {
             // The program acquires and releases on its own initiative.
             Testimony::Ask { ask: Ask::Acquire, first: true, .. }
-            | Testimony::Ask { ask: Ask::Release, .. } => self.wakes(),
+            | Testimony::Ask { ask: Ask::Release, .. } => return self.wakes(),
             Testimony::Ask { ask: Ask::Acquire, lock, .. } => {
                 let first = self.said(me, |n| {
                     matches!(n, Testimony::Ask { ask: Ask::Acquire, first: true, lock: l, .. } if l == lock)
                 });
-                [self.wakes(), first.into_iter().collect()].concat()
+                return [self.wakes(), first.into_iter().collect()].concat();
             }
             Testimony::Ask { ask: Ask::Renew, lock, .. } | Testimony::Check(lock, _) => {
                 let belief = |n: &Testimony| matches!(n, Testimony::Believe(l, ..) if l == lock);
-                self.under(*lock, self.said(me, belief))
+                return self.under(*lock, self.said(me, belief));
             }
             Testimony::Read(op) | Testimony::Write(op, _) => {
                 let belief = op.grant.and_then(|grant| {
                     self.said(me, |n| matches!(n, Testimony::Believe(_, g, _) if *g == grant))
                 });
-                self.under(op.lock, belief)
+                return self.under(op.lock, belief);
             }
-            Testimony::Doubt(..) => {
-                let asked = self.vain_renewals().into_iter().map(|(id, _)| id);
-                [self.causes(), asked.collect()].concat()
-            }
-            Testimony::Lapse { heard, .. } => self.counts_since(*heard),
-            Testimony::Free(grant, TruthEnd::Expired(_)) => {
-                [self.causes(), self.counted_by(*grant)].concat()
-            }
+            Testimony::Doubt(..) => self.vain_renewals().into_iter().map(|(id, _)| id).collect(),
+            Testimony::Lapse { heard, .. } => return self.counts_since(*heard),
+            Testimony::Free(grant, TruthEnd::Expired(_)) => self.counted_by(*grant),
             Testimony::Accept(op, ..)
             | Testimony::Admit(op, ..)
             | Testimony::Mark(op)
-            | Testimony::Serve(op, ..) => {
-                [self.causes(), self.let_in(op).into_iter().collect()].concat()
-            }
+            | Testimony::Serve(op, ..) => self.let_in(op).into_iter().collect(),
             Testimony::Grant { client, .. } if *client == me => {
-                let asked = look(self.run, self.id).map(|look| look.asked);
-                [self.causes(), asked.into_iter().collect()].concat()
+                look(self.run, self.id).map(|look| look.asked).into_iter().collect()
             }
             Testimony::Grant { lock, client, .. } => {
                 let queued = self.said(
@@ -132,22 +124,19 @@ impl Walk<'_> {
                 };
                 // A normal release needs no explanation. Any other end of a grant is a reason.
                 let freed = self.said(me, ran_out);
-                [self.causes(), queued.into_iter().chain(freed).collect()].concat()
+                queued.into_iter().chain(freed).collect()
             }
             Testimony::Queue(lock, client, why) => {
-                [self.causes(), self.kept_from(*lock, *client, Ask::Acquire, *why)].concat()
+                self.kept_from(*lock, *client, Ask::Acquire, *why)
             }
-            Testimony::Refuse(lock, client, ask, why) => {
-                [self.causes(), self.kept_from(*lock, *client, *ask, *why)].concat()
+            Testimony::Refuse(lock, client, ask, why) => self.kept_from(*lock, *client, *ask, *why),
+            Testimony::Answer(lock, Ask::Acquire, _) if let Some(count) = self.counted(*lock) => {
+                return vec![count];
             }
-            Testimony::Answer(lock, Ask::Acquire, _) => {
-                self.counted(*lock).map_or_else(|| self.causes(), |count| vec![count])
-            }
-            Testimony::Reject(op, _, why) => {
-                [self.causes(), self.refused(op, *why).into_iter().collect()].concat()
-            }
-            _ => self.causes(),
-        }
+            Testimony::Reject(op, _, why) => self.refused(op, *why).into_iter().collect(),
+            _ => return self.causes(),
+        };
+        [self.causes(), further].concat()
     }
 
     fn of_happening(&self) -> Vec<EventId> {
@@ -237,10 +226,7 @@ impl Walk<'_> {
 
     /// The events that delayed a message in flight.
     fn delayed(&self, msg: MsgId) -> Vec<EventId> {
-        let held = self
-            .before()
-            .find(|(_, e)| matches!(e.what, What::Hold(own) if own == msg))
-            .map(|(id, _)| id);
+        let held = self.latest(|e| matches!(e.what, What::Hold(own) if own == msg));
         let info = self.run.record.message(msg);
         let healed = held.and_then(|held| {
             let healed = |e: &Event<Testimony>| matches!(e.what, What::Heal(own) if own == info.to);
@@ -269,10 +255,7 @@ impl Walk<'_> {
         let answer = answer(self.run, asked, self.id);
         let of_message = |msg: MsgId| {
             let lost = self.run.record.message(msg).lost;
-            let held = self
-                .before()
-                .find(|(_, e)| matches!(e.what, What::Hold(own) if own == msg))
-                .map(|(id, _)| id);
+            let held = self.latest(|e| matches!(e.what, What::Hold(own) if own == msg));
             lost.into_iter().chain(held)
         };
         let mut found: Vec<EventId> =

@@ -35,12 +35,11 @@ pub fn refused(run: &Run, id: EventId) -> Option<EventId> {
     let Testimony::Answer(lock, Ask::Acquire, Outcome::Refused) = event.note()? else {
         return None;
     };
-    let mut before = Walk { run, id, event }.before();
     let refuses = |e: &Event<Testimony>| match e.note() {
         Some(Testimony::Refuse(l, who, Ask::Acquire, _)) => (l, who) == (lock, &event.node),
         _ => false,
     };
-    before.find(|(_, e)| refuses(e)).map(|(id, _)| id)
+    Walk { run, id, event }.latest(refuses)
 }
 
 impl Walk<'_> {

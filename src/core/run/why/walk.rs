@@ -23,14 +23,18 @@ impl<'r> Walk<'r> {
         events.iter().enumerate().rev().map(|(i, e)| (EventId(i as u32), e))
     }
 
+    /// The latest earlier event at any node that matches the predicate.
+    pub(super) fn latest(&self, fits: impl Fn(&Event<Testimony>) -> bool) -> Option<EventId> {
+        self.before().find(|(_, e)| fits(e)).map(|(id, _)| id)
+    }
+
     /// A node's latest earlier event that matches the predicate.
     pub(super) fn last(
         &self,
         node: ProcId,
         fits: impl Fn(&Event<Testimony>) -> bool,
     ) -> Option<EventId> {
-        let mut before = self.before();
-        before.find(|(_, e)| e.node == node && fits(e)).map(|(id, _)| id)
+        self.latest(|e| e.node == node && fits(e))
     }
 
     /// A node's latest earlier testimony that matches the predicate.
