@@ -7,6 +7,7 @@
 //! assignment is known, and its sweepers for the first program. Exercises run in the page itself.
 //! A task's page has its assignment in the address's query, because a lesson rewrites the fragment.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_cluster::load_story_terms;
@@ -23,7 +24,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::lesson_page::LessonPage;
-use super::playground_chunk::{self, PlaygroundChunk};
+use super::playground_chunk::PlaygroundChunk;
 use super::playground_opening::{self, OpeningChunk};
 use super::saved_work_chunk::{self, SavedWorkChunk};
 use super::story::edition::newest_link;
@@ -33,6 +34,12 @@ use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
 use crate::browser::{self, lessons, listen, own_file, pending, storage, tab_memory};
+
+type StartPageChunks = (Download<OpeningChunk>, Download<PlaygroundChunk>);
+
+thread_local! {
+    static START_PAGE_CHUNKS: Cell<Option<StartPageChunks>> = const { Cell::new(None) };
+}
 
 /// Mounts the page. The static part stays on screen until a lesson has opened.
 pub fn start(
@@ -44,8 +51,7 @@ pub fn start(
 ) {
     timing_chunk::DOWNLOAD.set(Some(timing));
     saved_work_chunk::DOWNLOAD.set(Some(saved_work));
-    playground_opening::DOWNLOAD.set(Some(opening));
-    playground_chunk::DOWNLOAD.set(Some(playground));
+    START_PAGE_CHUNKS.set(Some((opening, playground)));
     workbench_chunk::DOWNLOAD.set(Some(workbench));
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
     browser::load_settings();
@@ -111,10 +117,11 @@ fn StartPage(props: &StartPageProps) -> Html {
 
 /// Loads the playground's chunks and simulates its first run. Returns the stage.
 async fn playground(host: &Element, mut linked: Option<Linked>) -> Option<Html> {
-    let opening = playground_opening::load().await?;
+    let (load_opening, load_stage) = START_PAGE_CHUNKS.get()?;
+    let opening = load_opening().await?;
     loop {
         let first = (opening.simulate)(host.clone(), linked.take()).await?;
-        let chunk = playground_chunk::load().await?;
+        let chunk = load_stage().await?;
         // If the learner selected another tab during the downloads, simulate again.
         if first.run.is_linked || first.tab == playground_opening::tab_of(host) {
             return (chunk.stage)(host.clone(), first);

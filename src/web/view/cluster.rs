@@ -75,11 +75,7 @@ fn use_menu(root: &NodeRef, on_act: &Callback<Act>) -> (Option<ProcId>, Callback
             }
             (None, None) => return,
         };
-        if let Some(Ok(Some(button))) =
-            root.cast::<Element>().map(|root| root.query_selector(&selector))
-        {
-            let _ = button.unchecked_into::<HtmlElement>().focus();
-        }
+        focus_first(root.cast(), &selector);
     });
     let on_act =
         use_callback((*menu, menu.setter(), on_act.clone()), |act, (open, menu, on_act)| {
@@ -130,12 +126,14 @@ fn use_kept_focus(root: &NodeRef) {
         before.filter(|active| root.as_ref().is_some_and(|root| root.contains(Some(active))));
     use_effect(move || {
         let is_gone = before.is_some_and(|button| !button.is_connected());
-        if let Some(Ok(Some(stop))) =
-            root.filter(|_| is_gone).map(|root| root.query_selector("[tabindex='0']"))
-        {
-            let _ = stop.unchecked_into::<HtmlElement>().focus();
-        }
+        focus_first(root.filter(|_| is_gone), "[tabindex='0']");
     });
+}
+
+fn focus_first(root: Option<Element>, selector: &str) {
+    if let Some(Ok(Some(found))) = root.map(|root| root.query_selector(selector)) {
+        let _ = found.unchecked_into::<HtmlElement>().focus();
+    }
 }
 
 /// Left and right visit every button. Up and down lead to the next tier or band.

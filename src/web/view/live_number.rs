@@ -9,6 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use super::handlers::typed;
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps};
 
@@ -170,10 +171,8 @@ fn NumberField(props: &FieldProps) -> Html {
         event.target_unchecked_into::<HtmlInputElement>().select();
         props.to.dispatch(Action::Playback(PlaybackAction::Pause));
     });
-    let oninput = props.handler(|props, event: InputEvent| {
-        let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        props.send(DragAction::Type(props.field.clone(), text));
-    });
+    let oninput = props
+        .handler(|props, event| props.send(DragAction::Type(props.field.clone(), typed(event))));
     let (number, unit, label) = match props.value {
         LiveValue::Duration(time) => {
             (in_seconds(time), &*props.seconds, strings::in_seconds(&props.label))

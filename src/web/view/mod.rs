@@ -11,6 +11,7 @@ mod editor;
 mod evidence;
 mod explore;
 mod frame;
+mod handlers;
 mod handout;
 mod homework;
 mod lesson_page;

@@ -1,6 +1,5 @@
 //! The way to the start page's stage, which no lesson needs to download.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_playground::Play;
@@ -9,7 +8,6 @@ use yew::prelude::*;
 
 use super::playground::{Opening, Playground};
 use super::playground_opening::FirstRun;
-use super::workbench_chunk::Download;
 use crate::browser::dispatch::Shared;
 
 /// The entry point of the chunk.
@@ -24,13 +22,4 @@ pub static PLAYGROUND_CHUNK: PlaygroundChunk = PlaygroundChunk { stage };
 fn stage(host: Element, FirstRun { file, tab, run }: FirstRun) -> Option<Html> {
     let opening = Opening { file, tab, is_linked: run.is_linked, play: Play::of(run)? };
     Some(html! { <Playground {host} opening={Shared(Rc::new(opening))} /> })
-}
-
-thread_local! {
-    pub static DOWNLOAD: Cell<Option<Download<PlaygroundChunk>>> = const { Cell::new(None) };
-}
-
-/// Loads the chunk. After a failure, the next call tries again.
-pub async fn load() -> Option<&'static PlaygroundChunk> {
-    DOWNLOAD.get()?().await
 }

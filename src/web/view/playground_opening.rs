@@ -1,14 +1,12 @@
 //! Fetches and simulates the start page's first run. This small chunk downloads alongside the main
 //! module, so it can run while the stage's code is still downloading. Lessons never load it.
 
-use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
 
 use lockscope_playground::{Linked, Playground, Simulated, system_of};
 use web_sys::Element;
 
-use super::workbench_chunk::Download;
 use crate::browser::lessons;
 use crate::browser::lessons::load_system;
 
@@ -22,15 +20,6 @@ pub struct OpeningChunk {
 /// The build moves all code that is reachable only from here into a separate file.
 pub static OPENING_CHUNK: OpeningChunk =
     OpeningChunk { simulate: |host, linked| Box::pin(simulate(host, linked)) };
-
-thread_local! {
-    pub static DOWNLOAD: Cell<Option<Download<OpeningChunk>>> = const { Cell::new(None) };
-}
-
-/// Loads the chunk. After a failure, the next call tries again.
-pub async fn load() -> Option<&'static OpeningChunk> {
-    DOWNLOAD.get()?().await
-}
 
 /// The simulated first run, which is passed to the stage once its chunk has loaded.
 pub struct FirstRun {

@@ -14,6 +14,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use super::course_frame::course_frame;
+use super::handlers::on_copy;
 use super::race_track::{RacePhase, RaceTrack};
 use super::translation::translatable;
 use crate::browser::dispatch::Shared;
@@ -163,23 +164,16 @@ fn use_counts(open: &Shared<OpenRace>) -> Vec<HarmCounts> {
     (*counts).clone()
 }
 
-fn copying(
-    text: String,
-    copied: &'static str,
-    tell: Callback<&'static str>,
-) -> Callback<MouseEvent> {
-    Callback::from(move |_: MouseEvent| {
-        let (text, tell) = (text.clone(), tell.clone());
-        pending::spawn("copy", async move {
-            tell.emit(if browser::copy(text).await { copied } else { strings::RACE_NOT_COPIED });
-        });
-    })
-}
-
 fn sharing(open: &OpenRace, route: &str, tell: Callback<&'static str>) -> Html {
-    let copy = copying(url_of(route), strings::LINK_COPIED, tell.clone());
+    let copying = |text, copied: &'static str| {
+        on_copy(
+            text,
+            tell.reform(move |is_copied| if is_copied { copied } else { strings::RACE_NOT_COPIED }),
+        )
+    };
+    let copy = copying(url_of(route), strings::LINK_COPIED);
     let (frame, copied) = course_frame(&open.lesson.title, route, strings::FRAME_COPIED);
-    let frame = copying(frame, copied, tell);
+    let frame = copying(frame, copied);
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>

@@ -103,12 +103,8 @@ pub fn Choice(props: &ChoiceProps) -> Html {
             select.set_value(&value);
         }
     });
-    let (on_choice, chosen) = (props.on_choice.clone(), select.clone());
-    let onchange = Callback::from(move |_: Event| {
-        if let Some(select) = chosen.cast::<HtmlSelectElement>() {
-            on_choice.emit(select.value());
-        }
-    });
+    let chosen = |event: Event| event.target_unchecked_into::<HtmlSelectElement>().value();
+    let onchange = props.on_choice.reform(chosen);
     translatable(html! {
         <label class={props.class.clone()}>
             <span class={props.unseen.then_some("aloud")}>{ isolated(&props.label) }</span>

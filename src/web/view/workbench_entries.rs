@@ -58,10 +58,8 @@ pub const WORKBENCH_CHUNK: WorkbenchChunk = WorkbenchChunk {
         html! { <SweepStage ..props.clone() /> }
     },
     claims: claims_stage,
-    drag_handles: |props, animation, open| {
-        drag::drag_handles(&props.state, &props.to, animation, open)
-    },
-    selection: |StateProps { state, to }| selection::chosen(state, to),
+    drag_handles: drag::drag_handles,
+    selection: selection::chosen,
     on_diagram: selection::on_diagram,
     lit: State::lit,
 };

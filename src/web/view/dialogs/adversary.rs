@@ -18,6 +18,7 @@ use super::frame::{Dialog, close, opener};
 use crate::browser::adversary_workers::SearchProgress;
 use crate::browser::dispatch::{Shared, StateProps};
 use crate::browser::worker_pool::Workload;
+use crate::view::handlers::setting;
 use crate::view::widgets::Choice;
 
 thread_local! {
@@ -130,14 +131,6 @@ fn search_for(run: &Run, choices: &Choices, may_reuse: bool) -> Rc<SearchProgres
 }
 
 fn form(run: &Run, choices: &UseStateHandle<Choices>) -> Html {
-    let change = |apply: fn(&mut Choices, String)| {
-        let choices = choices.clone();
-        Callback::from(move |value| {
-            let mut changed = (*choices).clone();
-            apply(&mut changed, value);
-            choices.set(changed);
-        })
-    };
     let counts = Vec::from_iter((1..=MOST_FAULTS).map(|n| (n.to_string(), words::fault_count(n))));
     let toggle = |kind| {
         let choices = choices.clone();
@@ -150,14 +143,14 @@ fn form(run: &Run, choices: &UseStateHandle<Choices>) -> Html {
                 class="stack"
                 options={goals(&run.compiled)}
                 value={choices.goal.clone()}
-                on_choice={change(|choices, goal| choices.goal = goal)}
+                on_choice={setting(choices, |choices, goal| choices.goal = goal)}
             />
             <Choice
                 label={strings::ADVERSARY_MOST}
                 class="stack"
                 options={counts}
                 value={choices.most_faults.to_string()}
-                on_choice={change(|choices, most| choices.most_faults = most.parse().unwrap_or(1))}
+                on_choice={setting(choices, |choices, most: String| choices.most_faults = most.parse().unwrap_or(1))}
             />
             <details>
                 <summary>{ strings::allowed_faults(choices.faults.len(), Kind::all().count()) }</summary>

@@ -7,7 +7,7 @@ use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use super::frame::{Dialog, picture_width};
-use crate::browser::dispatch::{Dispatcher, Shared};
+use crate::browser::dispatch::{Dispatcher, Shared, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::widgets::tone;
 
@@ -21,9 +21,7 @@ pub struct ComparisonProps {
 pub fn ComparisonDialog(props: &ComparisonProps) -> Html {
     let comparison = &props.comparison;
     let pictures = use_memo(comparison.clone(), |comparison| comparison.pictures(picture_width()));
-    let shut = props.to.clone();
-    let on_close =
-        Callback::from(move |()| shut.dispatch(Action::Search(SearchAction::Compare(None))));
+    let on_close = props.to.doing(Action::Search(SearchAction::Compare(None)));
     let sides = (0..2).map(|i| {
         let picture = pictures.as_ref().as_ref().and_then(|p| p.get(i)).map(node);
         side(props, i, picture)
@@ -68,9 +66,7 @@ fn side(props: &ComparisonProps, index: usize, picture: Option<Html>) -> Html {
     let Some(side) = props.comparison.sides.get(index) else { return html! {} };
     let verdicts = props.comparison.verdicts();
     let verdict = verdicts.as_ref().and_then(|v| v.get(index));
-    let to = props.to.clone();
-    let onclick =
-        Callback::from(move |_: MouseEvent| to.dispatch(Action::Search(SearchAction::Side(index))));
+    let onclick = on_click(&props.to, Action::Search(SearchAction::Side(index)));
     html! {
         <section class="edge-side" aria-label={side.name.clone()}>
             <div class="versus-head">

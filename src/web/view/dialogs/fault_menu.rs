@@ -12,11 +12,11 @@ use lockscope_state::current_run::faults::{Injection, MenuChoice, OCCASIONS};
 use lockscope_state::current_run::number_field::{in_seconds, seconds};
 use lockscope_state::page::Act;
 use lockscope_state::{Action, State, strings};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::frame::{Dialog, select_on_focus};
 use crate::browser::dispatch::{Dispatcher, Shared};
+use crate::view::handlers::typed;
 use crate::view::widgets::Choice;
 
 /// The longest fault that the field takes.
@@ -88,8 +88,8 @@ pub fn FaultMenu(props: &FaultMenuProps) -> Html {
             <form novalidate=true {onsubmit}>
                 <div class="fault-fields">
                     { choose(strings::WHICH, starts_at_node, &nodes, me, node.setter()) }
-                    { moment_field(moment, bad_moment.then_some(latest), typed(typed_moment.setter())) }
-                    { length_field(length, props.act, typed(typed_length.setter())) }
+                    { moment_field(moment, bad_moment.then_some(latest), store_text(&typed_moment)) }
+                    { length_field(length, props.act, store_text(&typed_length)) }
                 </div>
                 <div role="alert">
                     if *wrong && span(length).is_none() {
@@ -535,12 +535,9 @@ fn sides(
 const EVERYBODY: ProcId = ProcId(u16::MAX - 1);
 
 /// Stores the typed text, because a change to another field renders this field again.
-fn typed(setter: UseStateSetter<Option<String>>) -> Callback<InputEvent> {
-    Callback::from(move |event: InputEvent| {
-        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
-            setter.set(Some(field.value()));
-        }
-    })
+fn store_text(text: &UseStateHandle<Option<String>>) -> Callback<InputEvent> {
+    let setter = text.setter();
+    Callback::from(move |event| setter.set(Some(typed(event))))
 }
 
 /// The other end of a link: the chosen peer, by default a lock service.

@@ -33,8 +33,7 @@ pub fn opener(to: &Dispatcher, kind: DialogKind, label: &'static str) -> Html {
 
 /// Tells the state that its dialog has closed.
 pub fn close(to: &Dispatcher) -> Callback<()> {
-    let to = to.clone();
-    Callback::from(move |()| to.dispatch(Action::Page(PageAction::Dialog(None))))
+    to.doing(Action::Page(PageAction::Dialog(None)))
 }
 
 /// A modal dialog that stays open while mounted.
@@ -48,26 +47,16 @@ pub fn Dialog(props: &DialogProps) -> Html {
         }
         // Close the dialog before unmounting, so that the focus returns to its opener.
         move || {
-            if let Some(dialog) = opened.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
+            shut(opened.cast());
             // The opener may be gone, or the page itself had the focus.
             browser::keep_focus("stage");
         }
     });
     let onclose = props.on_close.reform(|_: Event| ());
-    let shut = dialog.clone();
-    let close = Callback::from(move |_: MouseEvent| {
-        if let Some(dialog) = shut.cast::<HtmlDialogElement>() {
-            dialog.close();
-        }
-    });
+    let own = dialog.clone();
+    let close = Callback::from(move |_: MouseEvent| shut(own.cast()));
     // A click on the backdrop targets the dialog element itself.
-    let onclick = Callback::from(|event: MouseEvent| {
-        if let Some(dialog) = event.target_dyn_into::<HtmlDialogElement>() {
-            dialog.close();
-        }
-    });
+    let onclick = Callback::from(|event: MouseEvent| shut(event.target_dyn_into()));
     translatable(html! {
         <dialog
             ref={dialog}
@@ -85,6 +74,12 @@ pub fn Dialog(props: &DialogProps) -> Html {
             </div>
         </dialog>
     })
+}
+
+fn shut(dialog: Option<HtmlDialogElement>) {
+    if let Some(dialog) = dialog {
+        dialog.close();
+    }
 }
 
 /// Selects a field's text on focus, so that typing replaces it.

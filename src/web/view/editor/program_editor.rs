@@ -27,7 +27,6 @@ pub struct ProgramEditorProps {
     /// Gets the whole text after each key. The caller passes it back unchanged.
     pub on_change: Callback<String>,
     /// Ctrl+Enter, or Command+Enter.
-    #[prop_or_default]
     pub on_submit: Callback<()>,
     pub words: Rc<Vec<Word>>,
     /// What the compiler says about `text`.

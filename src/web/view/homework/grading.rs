@@ -7,12 +7,12 @@ use lockscope_state::strings::TRY_AGAIN;
 use yew::prelude::*;
 
 use super::desk::Desk;
-use super::field::typed;
 use super::grades::{identical, table, warnings};
 use crate::browser;
 use crate::browser::assignment::homework_url;
 use crate::browser::grader::Grader;
 use crate::browser::homework_files::{chosen, use_drops};
+use crate::view::handlers::typed;
 use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]

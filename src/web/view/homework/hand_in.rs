@@ -5,13 +5,13 @@ use lockscope_narrate::isolated;
 use yew::prelude::*;
 
 use super::download::{after_download, download, submission};
-use super::field::typed;
 use super::shared_computer::{start_another, switch_button};
 use super::signature::{NAME_ID, Signature};
 use crate::browser::dispatch::Shared;
 use crate::browser::grader::Grader;
 use crate::browser::students::{self, Student};
 use crate::browser::{self, tab_memory};
+use crate::view::handlers::typed;
 use crate::view::translation::translatable;
 
 /// The id of the question about the owner, while it is open.

@@ -5,7 +5,6 @@ mod continue_from_file;
 mod desk;
 mod download;
 pub(super) mod exercise;
-mod field;
 mod grades;
 mod grading;
 mod hand_in;

@@ -5,12 +5,12 @@ use lockscope_state::links::address::is_local;
 use lockscope_state::strings::LINK_COPIED;
 use yew::prelude::*;
 
-use super::field::typed;
 use crate::browser::assignment::homework_url;
 use crate::browser::dispatch::Shared;
-use crate::browser::{self, pending, site};
+use crate::browser::{self, site};
 use crate::view::dialogs::frame::select_on_focus;
 use crate::view::editor::with_code;
+use crate::view::handlers::{on_copy, typed};
 use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
@@ -127,12 +127,8 @@ fn link(query: &str, copied: &UseStateHandle<Option<(String, bool)>>) -> Html {
     let url = homework_url(query);
     let is_copied = copied.as_ref().filter(|last| last.0 == url).map(|last| last.1);
     let (text, copied) = (url.clone(), copied.setter());
-    let onclick = move |_| {
-        let (text, copied) = (text.clone(), copied.clone());
-        pending::spawn("copy", async move {
-            copied.set(Some((text.clone(), browser::copy(text).await)));
-        });
-    };
+    let tell = Callback::from(move |is_copied| copied.set(Some((text.clone(), is_copied))));
+    let onclick = on_copy(url.clone(), tell);
     html! {
         <>
             <label class="homework-field">

@@ -9,7 +9,8 @@ use lockscope_state::strings::{LINK_COPIED, problem as strings};
 use yew::prelude::*;
 
 use super::task::page_url;
-use crate::browser::{self, pending, site};
+use crate::browser::{self, site};
+use crate::view::handlers::on_copy;
 use crate::view::homework::in_task::{assignment_link, is_homework, student_name};
 use crate::view::translation::translatable;
 use crate::view::widgets::close_popover;
@@ -80,12 +81,10 @@ pub fn CopyLink(CopyLinkProps { route }: &CopyLinkProps) -> Html {
     let (url, last) = (site::url_of(route), use_state(|| None::<(String, bool)>));
     let is_copied = last.as_ref().filter(|last| last.0 == url).map(|last| last.1);
     let value = url.clone();
-    let onclick = move |_| {
-        let (url, last) = (url.clone(), last.setter());
-        pending::spawn("copy", async move {
-            last.set(Some((url.clone(), browser::copy(url).await)));
-        });
-    };
+    let onclick = on_copy(
+        url.clone(),
+        Callback::from(move |is_copied| last.set(Some((url.clone(), is_copied)))),
+    );
     translatable(html! {
         <>
             <button type="button" class="quietly" aria-live="polite" {onclick}>

@@ -13,6 +13,7 @@ use yew::prelude::*;
 use super::seconds_field::SecondsField;
 use crate::browser::dispatch::StateProps;
 use crate::view::dialogs::frame::{Dialog, close};
+use crate::view::handlers::setting;
 use crate::view::widgets::{Choice, toggle};
 
 thread_local! {
@@ -101,19 +102,6 @@ pub fn IncidentDialog(StateProps { state, to }: &StateProps) -> Html {
             </form>
         </Dialog>
     }
-}
-
-/// A callback that changes one answer.
-fn setting<T: 'static>(
-    answers: &UseStateHandle<Incident>,
-    change: fn(&mut Incident, T),
-) -> Callback<T> {
-    let answers = answers.clone();
-    Callback::from(move |value| {
-        let mut changed = (*answers).clone();
-        change(&mut changed, value);
-        answers.set(changed);
-    })
 }
 
 /// A dropdown whose values are the options' words.

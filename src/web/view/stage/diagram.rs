@@ -49,12 +49,10 @@ pub struct DiagramProps {
     pub nodes: Nodes,
     pub animation: Shared<Animation>,
     /// Set while the diagram stands beside the cluster.
-    #[prop_or_default]
     pub beside: Option<Pointed>,
     /// The client whose button time waits for.
     pub invited: Option<ProcId>,
     /// Whether each client's head pauses and wakes it. A first story leaves that to the main button.
-    #[prop_or(true)]
     pub has_client_buttons: bool,
 }
 

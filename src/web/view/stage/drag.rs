@@ -10,7 +10,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::browser::animation::{Animation, DragTarget};
-use crate::browser::dispatch::{Dispatcher, Shared};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::svg_nodes::placed_at;
 use crate::browser::{self, pending};
 use crate::view::live_number::step;
@@ -27,8 +27,7 @@ const HINT: (i32, i32) = (88, 16);
 ///
 /// The handles are HTML elements outside the SVG, because an image cannot contain controls.
 pub fn drag_handles(
-    state: &Shared<State>,
-    to: &Dispatcher,
+    StateProps { state, to }: &StateProps,
     animation: &Shared<Animation>,
     open: &OpenNumber,
 ) -> Html {
@@ -48,18 +47,8 @@ pub fn drag_handles(
 
 /// The drag handle on the playhead.
 fn playhead_handle(animation: &Shared<Animation>) -> Html {
-    let (down, over, up) = (animation.clone(), animation.clone(), animation.clone());
-    let onpointerdown = Callback::from(move |event: PointerEvent| {
-        if capture(&event) {
-            down.take_hold(DragTarget::Now, 0, event.client_y());
-        }
-    });
-    let onpointermove = Callback::from(move |event: PointerEvent| {
-        over.pull(event.client_y(), false);
-    });
-    let onlostpointercapture = Callback::from(move |_: PointerEvent| {
-        up.release();
-    });
+    let [onpointerdown, onpointermove, onlostpointercapture] =
+        dragging(animation, DragTarget::Now, 0);
     // Keyboard and screen reader users have the time line instead.
     html! {
         <div
@@ -78,6 +67,13 @@ fn handle_field(state: &State, to: &Dispatcher, handle: &DragHandle, open: &Open
     let header = state.show().picture.header_height;
     let style = placed_at(handle.point.x + 18, handle.point.y - header + 8);
     let (shut, own) = (open.setter(), handle_id(handle.number));
+    let close = Callback::from(move |()| {
+        shut.set(None);
+        // The handle takes the focus back after the pending render.
+        let own = own.clone();
+        pending::after("focus", 0, move || _ = browser::focus(&own)).forget();
+    });
+    let onclick = close.reform(|_: MouseEvent| ());
     // Invalid input keeps the field open, with its error message.
     let typed =
         state.current.editing().typed.as_ref().filter(|t| t.0 == Field::Edit(handle.number));
@@ -85,14 +81,8 @@ fn handle_field(state: &State, to: &Dispatcher, handle: &DragHandle, open: &Open
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let key = event.key();
         if key == "Escape" || key == "Enter" && good {
-            shut.set(None);
-            focus_later(own.clone());
+            close.emit(());
         }
-    });
-    let (shut, own) = (open.setter(), handle_id(handle.number));
-    let onclick = Callback::from(move |_: MouseEvent| {
-        shut.set(None);
-        focus_later(own.clone());
     });
     let word = strings::number_word(handle.number.span);
     html! {
@@ -107,14 +97,6 @@ fn handle_field(state: &State, to: &Dispatcher, handle: &DragHandle, open: &Open
             <button type="button" class="quietly" {onclick}>{ strings::CLOSE }</button>
         </div>
     }
-}
-
-/// Focuses an element after the pending render.
-fn focus_later(id: String) {
-    pending::after("focus", 0, move || {
-        browser::focus(&id);
-    })
-    .forget();
 }
 
 fn handle_id(number: Number) -> String {
@@ -175,18 +157,8 @@ fn drag_handle(
     let header = state.show().picture.header_height;
     let held = state.current.editing().drag.as_ref().is_some_and(|h| h.number == number);
     let ends = number.span == EditNumber::Length;
-    let (down, over, up) = (animation.clone(), animation.clone(), animation.clone());
-    let onpointerdown = Callback::from(move |event: PointerEvent| {
-        if capture(&event) {
-            down.take_hold(DragTarget::Edge(number), point.y, event.client_y());
-        }
-    });
-    let onpointermove = Callback::from(move |event: PointerEvent| {
-        over.pull(event.client_y(), event.shift_key());
-    });
-    let onlostpointercapture = Callback::from(move |_: PointerEvent| {
-        up.release();
-    });
+    let [onpointerdown, onpointermove, onlostpointercapture] =
+        dragging(animation, DragTarget::Edge(number), point.y);
     let onpointercancel = {
         // The system cancelled the pointer, so abort the drag instead of committing it.
         let (to, animation) = (to.clone(), animation.clone());
@@ -249,8 +221,20 @@ fn hint(state: &State, handle: &DragHandle) -> Html {
     html! { <span class="grip-hint" aria-hidden="true" {style}>{ strings::DRAG }</span> }
 }
 
-/// Focuses the pressed handle and captures the pointer for it.
-fn capture(event: &PointerEvent) -> bool {
-    let _ = event.target_unchecked_into::<HtmlElement>().focus();
-    browser::capture_pointer(event)
+/// The handlers for a pointer that takes hold of a handle at the height `y`, moves it and lets go.
+fn dragging(
+    animation: &Shared<Animation>,
+    target: DragTarget,
+    y: i32,
+) -> [Callback<PointerEvent>; 3] {
+    let (down, over, up) = (animation.clone(), animation.clone(), animation.clone());
+    let take_hold = move |event: PointerEvent| {
+        let _ = event.target_unchecked_into::<HtmlElement>().focus();
+        if browser::capture_pointer(&event) {
+            down.take_hold(target, y, event.client_y());
+        }
+    };
+    let is_edge = matches!(target, DragTarget::Edge(_));
+    let pull = move |event: PointerEvent| over.pull(event.client_y(), is_edge && event.shift_key());
+    [take_hold.into(), pull.into(), Callback::from(move |_| _ = up.release())]
 }

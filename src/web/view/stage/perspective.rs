@@ -13,27 +13,12 @@ use crate::browser::svg_nodes::{drawn, node, nodes};
 
 /// The button that enters or leaves a node's perspective.
 pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html {
-    if state.workbench.selection().perspective.is_some() {
-        return html! {
-            <button
-                type="button"
-                class="plain"
-                onclick={on_select(to, SelectAction::Perspective(None))}
-            >
-                { strings::LIFT_FOG }
-            </button>
-        };
-    }
-    let label = &state.show().run.names().node(node).label;
-    html! {
-        <button
-            type="button"
-            class="plain"
-            onclick={on_select(to, SelectAction::Perspective(Some(node)))}
-        >
-            { strings::see_as(label) }
-        </button>
-    }
+    let (next, words) = match state.workbench.selection().perspective {
+        Some(_) => (None, strings::LIFT_FOG.into()),
+        None => (Some(node), strings::see_as(&state.show().run.names().node(node).label)),
+    };
+    let onclick = on_select(to, SelectAction::Perspective(next));
+    html! { <button type="button" class="plain" {onclick}>{ words }</button> }
 }
 
 /// The card that replaces the story in a node's perspective.

@@ -43,7 +43,7 @@ pub fn PerspectiveStage(props: &StateProps) -> Html {
                 }
             </section>
             { corner(to) }
-            { chosen(state, to) }
+            { chosen(props) }
         </div>
     }
 }

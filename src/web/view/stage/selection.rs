@@ -13,8 +13,9 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::dispatch::{Dispatcher, Shared, on_click};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::view::evidence::badges;
+use crate::view::handlers::on_click_then;
 use crate::view::widgets::icon;
 
 /// The hit tolerance around a mark, in pixels.
@@ -26,11 +27,7 @@ pub fn on_select(to: &Dispatcher, see: SelectAction) -> Callback<MouseEvent> {
 }
 
 fn act_and_keep_focus(to: &Dispatcher, action: Action) -> Callback<MouseEvent> {
-    let to = to.clone();
-    Callback::from(move |_| {
-        to.dispatch(action.clone());
-        browser::keep_focus("stage");
-    })
+    on_click_then(to, action, || browser::keep_focus("stage"))
 }
 
 /// Converts a click to picture coordinates. `scale` is in per cent.
@@ -94,7 +91,7 @@ fn hold(state: &State, to: &Dispatcher, id: MsgId) -> Callback<MouseEvent> {
 }
 
 /// The selection bar below the diagram.
-pub fn chosen(state: &State, to: &Dispatcher) -> Html {
+pub fn chosen(StateProps { state, to }: &StateProps) -> Html {
     let message = state.chosen_message();
     let Some(event) = state.workbench.selection().chosen else { return html! {} };
     let words = state.event_told(event).unwrap_or_default();

@@ -17,6 +17,7 @@ use super::challenge::Challenge;
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::frame;
+use crate::view::handlers::on_click_then;
 use crate::view::widgets::toggle;
 
 /// Lets a button that leads out of the last lesson lead to the page that follows it, or else to the course.
@@ -73,11 +74,7 @@ pub fn to_next_lesson(state: &State) -> Callback<MouseEvent> {
 
 /// The click handler that opens an exercise. Its button disappears, so the focus moves to the task.
 pub fn open_task(level: Level, props: &StateProps) -> Callback<MouseEvent> {
-    let to = props.to.clone();
-    Callback::from(move |_| {
-        to.dispatch(Action::Task(TaskAction::Level(Some(level))));
-        focus_task();
-    })
+    on_click_then(&props.to, Action::Task(TaskAction::Level(Some(level))), focus_task)
 }
 
 /// Focuses the task where it is visible. A hidden element takes no focus.

@@ -42,10 +42,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
             variant.and_then(|v| state.lesson().variants.get(v)).map_or("", |v| v.title.as_str());
         let now =
             i == shown && variant.is_some_and(|v| own_edits(state.lesson(), v) == state.edits());
-        let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Debate(DebateAction::Point(index, i)))
-        });
+        let onclick = on_click(&props.to, Action::Debate(DebateAction::Point(index, i)));
         // The metrics come from the current run, not from the lesson file.
         let given = || documents::figures(&RunOutcome::of(&state.show().run.judgement.verdict));
         let changed = if now { "" } else { strings::WITH_CHANGES };
@@ -154,9 +151,7 @@ pub fn claims_dialog(state: &Shared<State>, to: &Dispatcher) -> Option<Html> {
         }
         browser::focus_soon("main");
     });
-    let shut = to.clone();
-    let on_close =
-        Callback::from(move |()| shut.dispatch(Action::Debate(DebateAction::AllClaims(false))));
+    let on_close = to.doing(Action::Debate(DebateAction::AllClaims(false)));
     Some(html! {
         <Dialog title={strings::ALL_CLAIMS_TITLE} class="edge-dialog claims-dialog" {on_close}>
             <div {onclick}>{ node(&table) }</div>

@@ -13,7 +13,7 @@ use lockscope_narrate::{self as narrate, Tone, isolated};
 use lockscope_state::action::EditAction;
 use lockscope_state::{Action, strings};
 use lockscope_sweep::Results;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::browser::dispatch::{Shared, StateProps};
@@ -21,6 +21,7 @@ use crate::browser::svg_nodes::node;
 use crate::browser::sweep_workers::SweepProgress;
 use crate::browser::worker_pool::Workload;
 use crate::browser::{self, use_box};
+use crate::view::handlers::typed;
 use crate::view::translation::translatable;
 use crate::view::widgets::tone;
 
@@ -84,10 +85,7 @@ pub fn SweepChart(SweepChartProps { page, open, children }: &SweepChartProps) ->
     let pinned = axis_value(results, results.axis.values[pin]);
     let moved = open.clone();
     let oninput = Callback::from(move |event: InputEvent| {
-        let value = event
-            .target_dyn_into::<HtmlInputElement>()
-            .and_then(|input| input.value().parse().ok());
-        moved.pin.set(value.unwrap_or(pin));
+        moved.pin.set(typed(event).parse().unwrap_or(pin));
         redraw.emit(());
     });
     // A projector enlarges the words, and the charts with them.

@@ -3,12 +3,12 @@
 use lockscope_state::workbench::sweep::{SweepForm, Varied};
 use lockscope_state::{State, strings};
 use lockscope_sweep::FIGURES;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::chart::{OpenSweep, SweepChart, failure};
 use crate::browser::dispatch::{Shared, StateProps};
 use crate::view::dialogs::frame::{Dialog, close};
+use crate::view::handlers::{setting, typed};
 use crate::view::widgets::Choice;
 
 #[component]
@@ -106,12 +106,7 @@ impl Fields<'_> {
     }
 
     fn text(&self, label: &'static str, value: &str, change: fn(&mut SweepForm, String)) -> Html {
-        let form = self.form.clone();
-        let oninput = Callback::from(move |event: InputEvent| {
-            let mut changed = (*form).clone();
-            change(&mut changed, event.target_unchecked_into::<HtmlInputElement>().value());
-            form.set(changed);
-        });
+        let oninput = setting(self.form, change).reform(typed);
         html! {
             <label class="stack">
                 <span>{ label }</span>

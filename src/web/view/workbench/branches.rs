@@ -15,6 +15,7 @@ use yew::prelude::*;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::site::url_of;
 use crate::browser::{self, listen, storage};
+use crate::view::handlers::on_click_then;
 use crate::view::open_file::OpenFile;
 use crate::view::storage_warning::save_button;
 use crate::view::translation::translatable;
@@ -119,11 +120,8 @@ pub fn Branches(props: &BranchesProps) -> Html {
 /// Offers to bring back the branch that was just deleted.
 fn deleted(props: &StateProps) -> Html {
     let Some(branch) = &props.state.work.deleted() else { return html! {} };
-    let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Work(WorkAction::Revive));
-        browser::focus("branches-title");
-    });
+    let revive = Action::Work(WorkAction::Revive);
+    let onclick = on_click_then(&props.to, revive, || _ = browser::focus("branches-title"));
     html! {
         <p class="quiet">
             { isolated(&strings::deleted(&props.state.name_of(branch))) }
@@ -142,11 +140,7 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
     let verdict = in_sight(state).then(|| state.verdict_of(branch)).flatten();
     let word = verdict.as_ref().map_or(strings::NOT_SEEN, |v| v.1.as_str());
     let act = |word: &'static str, action: Action| {
-        let to = props.to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(action.clone());
-            browser::keep_focus("branches-title");
-        });
+        let onclick = on_click_then(&props.to, action, || browser::keep_focus("branches-title"));
         html! {
             <button type="button" class="quietly" aria-label={strings::act_on(word, &name)} {onclick}>
                 { word }

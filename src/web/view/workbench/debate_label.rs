@@ -8,8 +8,9 @@ use lockscope_state::action::DebateAction;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use crate::browser::dispatch::{Dispatcher, StateProps};
+use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::{self, pending};
+use crate::view::handlers::on_click_then;
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
@@ -43,9 +44,7 @@ pub fn label(props: &StateProps) -> Html {
     };
     let on = state.lesson().defences.iter().zip(state.lesson().design(state.edits()));
     let on: Vec<&str> = on.filter(|(_, on)| *on).map(|(d, _)| d.title.as_str()).collect();
-    let to = props.to.clone();
-    let onclick =
-        Callback::from(move |_: MouseEvent| to.dispatch(Action::Debate(DebateAction::PinLabel)));
+    let onclick = on_click(&props.to, Action::Debate(DebateAction::PinLabel));
     let all = pin.attacks.len();
     let attacks =
         (0..all).map(|i| attack(props, i, trial.and_then(|t| t.outcomes.get(i).copied())));
@@ -101,11 +100,8 @@ fn attack(props: &StateProps, index: usize, outcome: Option<RunOutcome>) -> Html
     let title = props.state.attack_title(index);
     let word = outcome.as_ref().map_or(strings::NOT_TRIED, documents::withstood);
     let harm = outcome.is_some_and(|o| o.harmed());
-    let to = props.to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Debate(DebateAction::ShowAttack(index)));
-        browser::focus("stage");
-    });
+    let show = Action::Debate(DebateAction::ShowAttack(index));
+    let onclick = on_click_then(&props.to, show, || _ = browser::focus("stage"));
     html! {
         <li>
             <span>

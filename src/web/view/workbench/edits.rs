@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::view::dialogs::frame::opener;
+use crate::view::handlers::on_click_then;
 use crate::view::homework::in_task::is_homework;
 use crate::view::live_number::{STEP, number_field};
 use crate::view::timing_chunk::{open_timing, shortest_pause_button};
@@ -47,11 +48,8 @@ pub fn faults(props: &StateProps) -> Html {
 /// the timing diagram.
 fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
     let edit = &state.edit_in_words(index);
-    let sender = to.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        sender.dispatch(Action::Edit(EditAction::Remove(index)));
-        browser::focus("edits-title");
-    });
+    let remove = Action::Edit(EditAction::Remove(index));
+    let onclick = on_click_then(to, remove, || _ = browser::focus("edits-title"));
     let numbers = state.show().numbers(index);
     // The button below the list leads to the first pause.
     let first_pause = state.show().run.compiled.edits.iter().position(Edit::is_stop);

@@ -11,7 +11,7 @@ use lockscope_state::stage::StepSize;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use crate::browser::dispatch::StateProps;
+use crate::browser::dispatch::{StateProps, on_click};
 
 /// With more clients than this, the inspector groups them by program position. Servers then show at
 /// most this many lines.
@@ -54,9 +54,8 @@ fn node_rows(props: &StateProps, node: ProcId, crowd: bool) -> Html {
     let (state, names) = (&props.state, props.state.show().run.names());
     let [knows, then] = known(state, node);
     let (old, label) = (&then.lines, &names.node(node).label);
-    let (to, selected) = (props.to.clone(), state.workbench.program() == node);
-    let choose =
-        Callback::from(move |_: MouseEvent| to.dispatch(Action::Select(SelectAction::Node(node))));
+    let selected = state.workbench.program() == node;
+    let choose = on_click(&props.to, Action::Select(SelectAction::Node(node)));
     // The program panel shows the program's status. Repeat it here only if it is the sole line.
     let only = knows.lines.len() < 2;
     let lines = knows.lines.iter().filter(|l| only || l.0 != narrate::PROGRAM);

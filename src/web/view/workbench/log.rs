@@ -8,7 +8,7 @@ use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::why::answer;
-use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
+use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::browser::{self, pending};
 use crate::view::evidence::behind;
 use crate::view::stage::selection::on_select;
@@ -233,9 +233,8 @@ struct EntryProps {
 
 #[component]
 fn Entry(props: &EntryProps) -> Html {
-    let (to, event) = (props.to.clone(), props.event);
-    let onclick =
-        Callback::from(move |_| to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event)))));
+    let event = props.event;
+    let onclick = on_click(&props.to, Action::Playback(PlaybackAction::GoTo(Some(event))));
     let recorded = props.run.record.events.get(event as usize);
     let at = recorded.map(|e| e.at).unwrap_or_default();
     let hue = recorded.map(|e| lockscope_diagram::hue_class(&props.run, e.node));
@@ -273,10 +272,7 @@ fn perspective_log(state: &State, to: &Dispatcher) -> Html {
     let newest = told.len().checked_sub(1);
     let first = told.len().saturating_sub(PAGE);
     let items = told.iter().enumerate().skip(first).map(|(index, seen)| {
-        let (to, event) = (to.clone(), seen.since.0);
-        let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Playback(PlaybackAction::GoTo(Some(event))))
-        });
+        let onclick = on_click(to, Action::Playback(PlaybackAction::GoTo(Some(seen.since.0))));
         html! {
             <li key={index}>
                 <button

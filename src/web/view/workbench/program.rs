@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::inspector::known;
 use crate::browser;
-use crate::browser::dispatch::{Dispatcher, StateProps};
+use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::view::stage::perspective::perspective_button;
 use crate::view::stage::selection::on_select;
 use crate::view::widgets::Choice;
@@ -88,12 +88,7 @@ pub fn Program(props: &StateProps) -> Html {
 
 /// The program selector: one button per client, or a dropdown for many clients.
 fn whose(clients: &[&(ProcId, String, NodeKind)], now: ProcId, to: &Dispatcher) -> Html {
-    let choose = |node: ProcId| {
-        let to = to.clone();
-        Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Select(SelectAction::Program(node)))
-        })
-    };
+    let choose = |node| on_click(to, Action::Select(SelectAction::Program(node)));
     if clients.len() > BUTTONS {
         let to = to.clone();
         let on_choice = Callback::from(move |word: String| {

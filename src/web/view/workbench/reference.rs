@@ -12,8 +12,8 @@ use yew::prelude::*;
 use crate::browser::dispatch::{Dispatcher, Shared};
 use crate::browser::site::file_url;
 use crate::browser::svg_nodes::node;
-use crate::browser::{self, pending};
 use crate::view::evidence::rule;
+use crate::view::handlers::on_copy;
 use crate::view::translation::translatable;
 
 #[derive(Properties, PartialEq)]
@@ -36,15 +36,11 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
         return html! {};
     }
     let each = |machine: &RealServer| {
-        let (to, text) = (to.clone(), machine.script());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let (to, text) = (to.clone(), text.clone());
-            pending::spawn("copy", async move {
-                let copied = browser::copy(text).await;
-                let words = if copied { strings::COMMANDS_COPIED } else { strings::COPY_REFUSED };
-                to.dispatch(Action::Page(PageAction::Notice(words)));
-            });
+        let tell = to.0.reform(|is_copied| {
+            let words = if is_copied { strings::COMMANDS_COPIED } else { strings::COPY_REFUSED };
+            Action::Page(PageAction::Notice(words))
         });
+        let onclick = on_copy(machine.script(), tell);
         html! {
             <>
                 <h3>{ isolated(&machine.title) }</h3>

@@ -9,7 +9,8 @@ use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::browser::dispatch::Dispatcher;
+use crate::browser::dispatch::{Dispatcher, on_click};
+use crate::view::handlers::on_click_then;
 
 /// The answer to “why?”, shown in place of the log.
 pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
@@ -17,10 +18,8 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
     let body = match asked {
         Explanation::Event(why) => {
             let steps = why.steps.iter().enumerate().map(|(index, id)| {
-                let (to, event) = (to.clone(), id.0);
-                let onclick = Callback::from(move |_: MouseEvent| {
-                    to.dispatch(Action::Select(SelectAction::Event(event)));
-                });
+                let event = id.0;
+                let onclick = on_click(to, Action::Select(SelectAction::Event(event)));
                 let current = (state.workbench.selection().chosen == Some(event)).then_some("true");
                 html! {
                     <>
@@ -65,13 +64,8 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
             }
         }
     };
-    let close = {
-        let to = to.clone();
-        Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Select(SelectAction::Clear));
-            browser::focus("log");
-        })
-    };
+    let close =
+        on_click_then(to, Action::Select(SelectAction::Clear), || _ = browser::focus("log"));
     html! {
         <div class="entries why" id="why">
             <div class="panel-head">
@@ -86,11 +80,7 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
 /// Describes one obstacle, with buttons that select the events behind it.
 fn missing(missing: &Missing, to: &Dispatcher) -> Html {
     let way = |event: Option<EventId>, word: &'static str| {
-        let event = event?.0;
-        let to = to.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            to.dispatch(Action::Select(SelectAction::Event(event)));
-        });
+        let onclick = on_click(to, Action::Select(SelectAction::Event(event?.0)));
         Some(html! { <button type="button" class="plain" {onclick}>{ word }</button> })
     };
     html! {
