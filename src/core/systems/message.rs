@@ -72,3 +72,11 @@ pub enum Inquiry {
     /// This server does not know. The resource must ask another server.
     Unknown,
 }
+
+impl Inquiry {
+    /// The reply to the request with this number, which asked about `token`.
+    pub(crate) fn answer(request: u64, token: Token, holds: bool) -> Body {
+        let name = if holds { "yes" } else { "no" };
+        Body::new(name, request, Inquiry::Answer(holds)).with_token(Some(token))
+    }
+}

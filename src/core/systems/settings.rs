@@ -208,7 +208,7 @@ pub const COMMON: &[Setting] = &[
 ];
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum SettingValue {
+enum SettingValue {
     Span(Micros),
     Number(u64),
     Word(&'static str),
@@ -388,10 +388,6 @@ impl Settings {
     pub fn longest(&self) -> Micros {
         self.values.values().filter_map(SettingValue::duration).max().unwrap_or_default()
     }
-
-    pub(super) fn value_of(&self, key: &str) -> Option<&SettingValue> {
-        self.values.get(key)
-    }
 }
 
 /// Reads a setting that the system has. [`Settings::text`] also takes a key that it may lack.
@@ -402,7 +398,7 @@ impl Settings {
 impl Settings {
     /// A duration. It is zero if the setting is `none`.
     pub fn duration(&self, key: &str) -> Micros {
-        self.value_of(key).and_then(SettingValue::duration).unwrap_or_else(|| self.missing(key))
+        self.values.get(key).and_then(SettingValue::duration).unwrap_or_else(|| self.missing(key))
     }
 
     /// A duration, or `None` if the setting is `none`.
@@ -412,7 +408,10 @@ impl Settings {
 
     /// A whole number.
     pub fn count(&self, key: &str) -> u64 {
-        self.value_of(key).and_then(SettingValue::count).unwrap_or_else(|| self.missing(key))
+        match self.values.get(key) {
+            Some(SettingValue::Number(number)) => *number,
+            _ => self.missing(key),
+        }
     }
 
     /// The number for the lock with this index, or else the one for all locks.
@@ -422,12 +421,18 @@ impl Settings {
 
     /// The chosen word.
     pub fn choice(&self, key: &str) -> &'static str {
-        self.value_of(key).and_then(SettingValue::choice).unwrap_or_else(|| self.missing(key))
+        match self.values.get(key) {
+            Some(SettingValue::Word(word)) => word,
+            _ => self.missing(key),
+        }
     }
 
     /// The id of a client, or `none`.
     pub fn client_id(&self, key: &str) -> &str {
-        self.value_of(key).and_then(SettingValue::client_id).unwrap_or_else(|| self.missing(key))
+        match self.values.get(key) {
+            Some(SettingValue::Name(name)) => name,
+            _ => self.missing(key),
+        }
     }
 
     /// The chosen clock.
@@ -446,24 +451,12 @@ impl Settings {
 }
 
 impl SettingValue {
-    pub(super) fn duration(&self) -> Option<Micros> {
+    fn duration(&self) -> Option<Micros> {
         match self {
             SettingValue::Span(span) => Some(*span),
             SettingValue::Word("none") => Some(Micros::ZERO),
             _ => None,
         }
-    }
-
-    pub(super) fn count(&self) -> Option<u64> {
-        if let SettingValue::Number(number) = self { Some(*number) } else { None }
-    }
-
-    pub(super) fn choice(&self) -> Option<&'static str> {
-        if let SettingValue::Word(word) = self { Some(word) } else { None }
-    }
-
-    pub(super) fn client_id(&self) -> Option<&str> {
-        if let SettingValue::Name(name) = self { Some(name) } else { None }
     }
 }
 

@@ -37,8 +37,8 @@ pub trait System: Sync {
             Mechanism::Grant
         }
     }
-    /// How the tokens compare under these settings. A system from outside Lockscope says that by
-    /// naming them [`super::UNORDERED`].
+    /// How the tokens compare under these settings. By default they rise, unless the wording calls
+    /// them [`super::UNORDERED`].
     fn token_order(&self, settings: &Settings) -> TokenOrder {
         if is_unordered(self.wording(settings).token) {
             TokenOrder::Unordered

@@ -8,7 +8,7 @@ use crate::judge::{
     Ask, Attempt, BeliefEnd, Grant, LockId, Mode, Reason, Section, SectionEnd, Testimony, Token,
     TruthEnd,
 };
-use crate::sim::{Cx, Local, Micros, Outcome};
+use crate::sim::{Cx, Flow, Local, Micros, Outcome};
 use crate::systems::{Locks, WorkRole};
 
 /// The context of a client library. It dereferences to the simulator's [`Cx`].
@@ -69,10 +69,7 @@ impl<'a, 'w> ClientCx<'a, 'w> {
 
     /// The client's own word is all that the judge has about such a lock.
     fn declare_grant(&mut self, lock: LockId, mode: Mode) -> Grant {
-        let (client, asked, woken) = (self.me(), true, false);
-        let (token, term, expires) = (None, None, None);
-        let grant = Testimony::Grant { lock, client, mode, token, term, expires, asked, woken };
-        let grant = Grant(self.note(grant));
+        let grant = self.sim.note_untimed_grant(lock, self.sim.me(), mode, None);
         self.note(Testimony::Answer(lock, Ask::Acquire, Outcome::Ok));
         grant
     }
@@ -227,9 +224,10 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         self.finish(task, Outcome::Timeout);
     }
 
-    /// Reports that the library itself refuses a call and sends nothing.
-    pub fn refuse_locally(&mut self, lock: LockId, ask: Ask, why: Reason) {
+    /// Ends a call that the library itself refuses, without sending anything.
+    pub fn refuse_locally(&mut self, lock: LockId, ask: Ask, why: Reason) -> Flow {
         self.sim.note(Testimony::Refuse(lock, self.sim.me(), ask, why));
+        Flow::Done(Outcome::Refused)
     }
 }
 

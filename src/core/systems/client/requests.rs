@@ -1,6 +1,7 @@
 //! A client library's pending requests and their timeouts.
 
 use super::beliefs::ClientState;
+use super::context::ClientCx;
 use crate::judge::{Ask, LockId, Testimony};
 use crate::sim::{ClockKind, Cx, Local, Micros, TimerId};
 use crate::systems::Locks;
@@ -35,6 +36,12 @@ impl<T> Requests<T> {
             }
         });
         self.open.push((number, what, timer));
+    }
+
+    /// Adds an entry that sends nothing, and only waits for its timer.
+    pub(crate) fn set_timer(&mut self, cx: &mut ClientCx, span: Option<Micros>, what: T) {
+        let number = cx.state.request();
+        self.add(cx, number, span, what);
     }
 
     /// Removes a request that was answered or timed out. Returns `None` if it was abandoned

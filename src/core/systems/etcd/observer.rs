@@ -158,16 +158,7 @@ fn deleted(cx: &mut Cx<'_, Locks>, lock: LockId, key: &Key, why: impl Fn(ProcId)
 fn grant_to_oldest(cx: &mut Cx<'_, Locks>, lock: LockId) {
     let oldest = cx.observer::<LockObserver>().live(lock).next().cloned();
     let Some(LockKey { client, revision, grant: None, .. }) = oldest else { return };
-    let grant = Grant(cx.note(Testimony::Grant {
-        lock,
-        client,
-        mode: Mode::Exclusive,
-        token: Some(Token(revision)),
-        term: None,
-        expires: None,
-        asked: true,
-        woken: false,
-    }));
+    let grant = cx.note_untimed_grant(lock, client, Mode::Exclusive, Some(Token(revision)));
     if let Some(oldest) = cx.observer::<LockObserver>().live(lock).next() {
         oldest.grant = Some(grant);
     }

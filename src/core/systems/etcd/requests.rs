@@ -184,15 +184,15 @@ impl Server {
                 self.tell_peer(cx, peer, Packet::Forwarded(ticket, reply.response).body(0));
             }
             Origin::Inquiry(conn, number, lock, token) => {
-                let (name, answer) = match &reply.response {
+                let answer = match &reply.response {
                     Response::Range { kvs, .. } => {
                         let queue = queue(&self.config.locks, lock, kvs.iter());
                         let holds = queue.first().is_some_and(|kv| kv.create_revision == token.0);
-                        (if holds { "yes" } else { "no" }, Inquiry::Answer(holds))
+                        Inquiry::answer(number, token, holds)
                     }
-                    _ => ("error", Inquiry::Unknown),
+                    _ => Body::new("error", number, Inquiry::Unknown).with_token(Some(token)),
                 };
-                cx.send(conn, Body::new(name, number, answer).with_token(Some(token)), None);
+                cx.send(conn, answer, None);
             }
             Origin::LockService(ticket) => self.continue_lock(cx, ticket, &reply),
             Origin::Lessor(_) | Origin::Administrator | Origin::Nobody => {}

@@ -12,7 +12,7 @@ use super::state::Server;
 use crate::judge::EventSpec;
 use crate::sim::ProcId;
 use crate::systems::label::Labeller;
-use crate::systems::mechanism::{Mechanism, TokenOrder};
+use crate::systems::mechanism::Mechanism;
 use crate::systems::steps::Step;
 use crate::systems::{
     AdminCommand, Body, Deployment, Example, Group, LockClient, Rules, ServerSpec, Setting,
@@ -41,10 +41,6 @@ impl System for Etcd {
         } else {
             Mechanism::Queue("key")
         }
-    }
-
-    fn token_order(&self, _: &Settings) -> TokenOrder {
-        TokenOrder::Rising
     }
 
     fn wording(&self, _: &Settings) -> Wording {

@@ -93,11 +93,6 @@ impl KafkaClient {
         self.pending.add(cx, number, Some(self.timeout), what);
     }
 
-    fn set_timer(&mut self, cx: &mut ClientCx, span: Option<Micros>, what: Pending) {
-        let number = cx.state.request();
-        self.pending.add(cx, number, span, what);
-    }
-
     fn forget(&mut self, cx: &mut ClientCx, kinds: &[Pending]) {
         self.pending.take_where(cx, |what| kinds.contains(what));
     }
@@ -113,10 +108,10 @@ impl KafkaClient {
         (consumer.task, consumer.polls_into, consumer.returned) = (task, Some(local), None);
         if consumer.membership == Membership::Outside {
             consumer.membership = Membership::Fenced;
-            self.set_timer(cx, Some(self.heartbeat), Pending::NextHeartbeat);
+            self.pending.set_timer(cx, Some(self.heartbeat), Pending::NextHeartbeat);
         }
         self.forget(cx, &[Pending::PollLimit]);
-        self.set_timer(cx, limit, Pending::PollLimit);
+        self.pending.set_timer(cx, limit, Pending::PollLimit);
         self.advance_poll(cx);
     }
 
@@ -232,7 +227,7 @@ impl KafkaClient {
             }
         }
         self.request(cx, Request::Heartbeat, Pending::Heartbeat);
-        self.set_timer(cx, Some(self.heartbeat), Pending::NextHeartbeat);
+        self.pending.set_timer(cx, Some(self.heartbeat), Pending::NextHeartbeat);
     }
 
     /// Gives up the connection. A poll sends its request again with the next heartbeat.

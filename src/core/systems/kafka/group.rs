@@ -2,7 +2,7 @@
 
 use super::events::{COMMIT, REBALANCE, REFUSE_COMMIT, in_partition};
 use super::protocol::{Envelope, MemberId, Position, Reply, ReplyTo};
-use crate::judge::{Grant, LockId, Mode, OwnEvent, Report, Testimony, Token, TruthEnd};
+use crate::judge::{LockId, Mode, OwnEvent, Report, Testimony, Token, TruthEnd};
 use crate::sim::{ClockKind, Cx, Local, Micros};
 use crate::systems::{Locks, Settings};
 
@@ -171,16 +171,8 @@ impl ConsumerGroup {
         for (turn, member) in self.members.iter_mut().enumerate() {
             for index in (turn..self.committed.len()).step_by(count) {
                 let partition = LockId(index as u16);
-                let grant = Grant(cx.note(Testimony::Grant {
-                    lock: partition,
-                    client: member.id.0,
-                    mode: Mode::Exclusive,
-                    token: Some(self.generation),
-                    term: None,
-                    expires: None,
-                    asked: true,
-                    woken: false,
-                }));
+                let token = Some(self.generation);
+                let grant = cx.note_untimed_grant(partition, member.id.0, Mode::Exclusive, token);
                 member.assigned.push(Position { partition, offset: self.committed[index], grant });
             }
             member.keep_alive(cx, self.session_timeout);

@@ -100,12 +100,7 @@ impl Actor<Locks> for Broker {
             self.handle(cx, envelope, ReplyTo { conn, number: body.request });
         } else if let Some(&Inquiry::Holds(partition, token)) = body.get() {
             let holds = token == self.group.generation && self.group.owner(partition).is_some();
-            let name = if holds { "yes" } else { "no" };
-            cx.send(
-                conn,
-                Body::new(name, body.request, Inquiry::Answer(holds)).with_token(Some(token)),
-                None,
-            );
+            cx.send(conn, Inquiry::answer(body.request, token, holds), None);
         }
     }
 

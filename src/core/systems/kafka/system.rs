@@ -9,7 +9,6 @@ use super::settings::SETTINGS;
 use super::words::WORDS;
 use crate::judge::{EventSpec, Hearing};
 use crate::sim::{Micros, ProcId};
-use crate::systems::mechanism::TokenOrder;
 use crate::systems::{
     AdminCommand, Deployment, Example, LockClient, OwnWord, Rules, ServerSpec, Setting, Settings,
     System, Wording,
@@ -48,10 +47,6 @@ impl System for Kafka {
     fn about(&self) -> &'static str {
         "One Kafka broker keeps a partitioned queue and assigns each partition to one consumer. \
          Its node is `broker`, and `locks` names the partitions."
-    }
-
-    fn token_order(&self, _: &Settings) -> TokenOrder {
-        TokenOrder::Rising
     }
 
     fn wording(&self, _: &Settings) -> Wording {

@@ -143,8 +143,7 @@ impl LeaseClient {
         if open.until.is_some_and(|until| now.plus(wait) >= until) {
             return self.give_up(cx, &open, how);
         }
-        let number = cx.state.request();
-        self.open.add(cx, number, Some(wait), PendingCall { resting: true, ..open });
+        self.open.set_timer(cx, Some(wait), PendingCall { resting: true, ..open });
     }
 
     /// Ends an acquire that ran out of time.

@@ -332,9 +332,7 @@ impl Server {
         let Inquiry::Holds(lock, token) = asked else { return };
         self.expire(cx, lock);
         let holds = self.state(lock).holders.iter().any(|h| h.token == Some(token));
-        let name = if holds { "yes" } else { "no" };
-        let body = Body::new(name, request, Inquiry::Answer(holds)).with_token(Some(token));
-        cx.send(conn, body, None);
+        cx.send(conn, Inquiry::answer(request, token, holds), None);
         self.admit(cx, lock);
     }
 

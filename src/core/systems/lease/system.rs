@@ -6,7 +6,6 @@ use super::rules::RULES;
 use super::server::Server;
 use super::settings::SETTINGS;
 use crate::sim::ProcId;
-use crate::systems::mechanism::TokenOrder;
 use crate::systems::steps::Step;
 use crate::systems::{
     Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
@@ -23,13 +22,6 @@ impl System for Lease {
 
     fn about(&self) -> &'static str {
         "One lock service grants leases with increasing tokens. Its node is `lock-service`."
-    }
-
-    fn token_order(&self, settings: &Settings) -> TokenOrder {
-        match TokenRule::of(settings) {
-            TokenRule::Random => TokenOrder::Unordered,
-            _ => TokenOrder::Rising,
-        }
     }
 
     fn wording(&self, settings: &Settings) -> Wording {

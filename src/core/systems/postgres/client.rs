@@ -322,8 +322,7 @@ impl PostgresClient {
                 if until.is_some_and(|until| cx.clock(ClockKind::Mono).plus(pause) >= until) {
                     return cx.too_late(call.task, hold.lock, outcome);
                 }
-                let number = cx.state.request();
-                self.resting.add(cx, number, Some(pause), call);
+                self.resting.set_timer(cx, Some(pause), call);
             }
             (Command::Lock(hold, _), _) => cx.answer(call.task, hold.lock, Ask::Acquire, outcome),
             (Command::Unlock(lock, _), _) => cx.answer(call.task, *lock, Ask::Release, outcome),

@@ -58,11 +58,11 @@ impl Server {
     fn answer_inquiry(&self, cx: &mut Cx<'_, Locks>, conn: ConnId, body: &Body) {
         let Some(&Inquiry::Holds(lock, token)) = body.get() else { return };
         let holds = self.holders.iter().any(|h| h.hold.lock == lock && h.token == Some(token));
-        let (name, answer) = match self.serves() {
-            true => (if holds { "yes" } else { "no" }, Inquiry::Answer(holds)),
-            false => ("unknown", Inquiry::Unknown),
+        let answer = match self.serves() {
+            true => Inquiry::answer(body.request, token, holds),
+            false => Body::new("unknown", body.request, Inquiry::Unknown).with_token(Some(token)),
         };
-        cx.send(conn, Body::new(name, body.request, answer).with_token(Some(token)), None);
+        cx.send(conn, answer, None);
     }
 
     /// Runs until every connection waits for a lock, the pool or its client.

@@ -12,7 +12,6 @@ use crate::judge::{EventSpec, Hearing, Testimony};
 use crate::sim::insides::RowNote;
 use crate::sim::{Cut, Event, ProcId, statements};
 use crate::systems::label::Labeller;
-use crate::systems::mechanism::TokenOrder;
 use crate::systems::{
     AdminCommand, Example, LockClient, OwnOp, OwnWord, Rules, ServerSpec, Setting, Settings,
     System, Wording,
@@ -33,10 +32,6 @@ impl System for Postgres {
 
     fn about(&self) -> &'static str {
         "A PostgreSQL server with advisory locks, rows and transactions, as node `postgres`."
-    }
-
-    fn token_order(&self, _: &Settings) -> TokenOrder {
-        TokenOrder::Rising
     }
 
     fn wording(&self, _: &Settings) -> Wording {

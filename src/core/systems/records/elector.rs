@@ -116,8 +116,8 @@ impl Elector {
     }
 
     fn set_timer(&mut self, cx: &mut ClientCx, lock: LockId, at: Local, what: Awaited) {
-        let (number, span) = (cx.state.request(), cx.clock(ClockKind::Mono).until(at));
-        self.awaited.add(cx, number, Some(span), (lock, what));
+        let span = cx.clock(ClockKind::Mono).until(at);
+        self.awaited.set_timer(cx, Some(span), (lock, what));
     }
 
     /// Drops the requests and timers of an election. A release goes on.
@@ -325,12 +325,8 @@ impl LockClient for Elector {
         let (LockCall { task, lock, .. }, until) = (call, call.deadline(cx));
         let is_candidate = |e: &Election| !e.leads && e.task != task;
         if cx.state.believes(lock) || self.elections.get(&lock).is_some_and(is_candidate) {
-            cx.refuse_locally(
-                lock,
-                Ask::Acquire,
-                Reason::Because("its elector is running already"),
-            );
-            return Flow::Done(Outcome::Refused);
+            let why = Reason::Because("its elector is running already");
+            return cx.refuse_locally(lock, Ask::Acquire, why);
         }
         self.forget(cx, lock);
         self.elections.insert(lock, Election { task, ..Election::default() });
@@ -347,8 +343,7 @@ impl LockClient for Elector {
 
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         if !self.is_leading(cx, call.lock) {
-            cx.refuse_locally(call.lock, Ask::Release, Reason::Nothing);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(call.lock, Ask::Release, Reason::Nothing);
         }
         let why = if self.options.releases { BeliefEnd::Released } else { BeliefEnd::GivenUp };
         cx.doubt(call.lock, why);

@@ -80,11 +80,6 @@ impl DynamoLockClient {
         self.items.entry(lock).or_default()
     }
 
-    fn set_timer(&mut self, cx: &mut ClientCx, lock: LockId, span: Micros, what: Awaited) {
-        let number = cx.state.request();
-        self.awaited.add(cx, number, Some(span), (lock, what));
-    }
-
     fn send(&mut self, cx: &mut ClientCx, lock: LockId, what: Awaited, note: Option<Testimony>) {
         let request = match what {
             Awaited::Write(sent) => Request::Write(lock, sent.write),
@@ -148,7 +143,7 @@ impl DynamoLockClient {
         self.awaited.take_where(cx, |awaited| awaited.0 == lock);
         cx.acquired((task, lock), Mode::Exclusive, grant, sent.write.token, deadline);
         if deadline.is_some() {
-            self.set_timer(cx, lock, self.period, Awaited::NextHeartbeat);
+            self.awaited.set_timer(cx, Some(self.period), (lock, Awaited::NextHeartbeat));
         }
     }
 
@@ -165,7 +160,7 @@ impl DynamoLockClient {
             (Ask::Renew, None) if outcome == Outcome::Refused => self.end_heartbeats(cx, lock),
             (Ask::Renew, None) => {
                 let rest = self.period.since(sent.at.until(cx.deadline_clock()));
-                self.set_timer(cx, lock, rest, Awaited::NextHeartbeat);
+                self.awaited.set_timer(cx, Some(rest), (lock, Awaited::NextHeartbeat));
             }
             _ => {
                 self.items.remove(&lock);
@@ -181,7 +176,7 @@ impl DynamoLockClient {
     fn attempt_failed(&mut self, cx: &mut ClientCx, lock: LockId) {
         match self.item(lock).is_late {
             true => self.end_acquire(cx, lock),
-            false => self.set_timer(cx, lock, self.poll, Awaited::NextPoll),
+            false => self.awaited.set_timer(cx, Some(self.poll), (lock, Awaited::NextPoll)),
         }
     }
 
@@ -218,13 +213,12 @@ impl LockClient for DynamoLockClient {
         }
         if self.item(lock).task.is_some_and(|other| other != task) || cx.state.believes(lock) {
             let why = Reason::Because("it already holds the lock or waits for it");
-            cx.refuse_locally(lock, Ask::Acquire, why);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(lock, Ask::Acquire, why);
         }
         self.awaited.take_where(cx, |awaited| awaited.0 == lock);
         *self.item(lock) = Item { task: Some(task), ..Item::default() };
         if let Some(span) = within {
-            self.set_timer(cx, lock, span, Awaited::Limit);
+            self.awaited.set_timer(cx, Some(span), (lock, Awaited::Limit));
         }
         self.send(cx, lock, Awaited::Get, asks(lock, Ask::Acquire, true, None));
         Flow::Wait(Waiting { verb: "acquire", on: self.server, until: call.deadline(cx) })
@@ -237,8 +231,7 @@ impl LockClient for DynamoLockClient {
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let LockCall { task, lock, .. } = call;
         let Item { held: Some((version, _)), task: None, .. } = *self.item(lock) else {
-            cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
         };
         self.item(lock).task = Some(task);
         cx.doubt(lock, BeliefEnd::Released);

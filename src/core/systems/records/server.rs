@@ -109,8 +109,7 @@ impl Actor<Locks> for RecordStore {
             (_, Some(&Inquiry::Holds(lock, token))) => {
                 let holders = &self.0[usize::from(lock.0)].holders;
                 let holds = holders.iter().any(|held| held.token == Some(token));
-                let name = if holds { "yes" } else { "no" };
-                Body::new(name, body.request, Inquiry::Answer(holds)).with_token(Some(token))
+                Inquiry::answer(body.request, token, holds)
             }
             _ => return,
         };

@@ -10,7 +10,7 @@ use super::{rules, settings};
 use crate::judge::EventSpec;
 use crate::sim::{Micros, ProcId};
 use crate::systems::label::Labeller;
-use crate::systems::mechanism::{Mechanism, TokenOrder};
+use crate::systems::mechanism::Mechanism;
 use crate::systems::{
     Example, LockClient, Rules, ServerSpec, Setting, Settings, System, UNORDERED, Wording,
 };
@@ -35,10 +35,6 @@ impl System for Kubernetes {
 
     fn mechanism(&self, _: &Settings) -> Mechanism {
         Mechanism::Record
-    }
-
-    fn token_order(&self, _: &Settings) -> TokenOrder {
-        TokenOrder::Rising
     }
 
     fn wording(&self, _: &Settings) -> Wording {
@@ -109,10 +105,6 @@ impl System for DynamoDb {
 
     fn mechanism(&self, _: &Settings) -> Mechanism {
         Mechanism::Record
-    }
-
-    fn token_order(&self, _: &Settings) -> TokenOrder {
-        TokenOrder::Unordered
     }
 
     fn wording(&self, _: &Settings) -> Wording {

@@ -200,9 +200,8 @@ impl RedisClient {
         if self.is_last_try(&open) || open.until.is_some_and(|until| now.plus(wait) >= until) {
             return self.give_up(cx, open, how);
         }
-        let number = cx.state.request();
         let open = PendingCall { step: CallPurpose::Rest, tries: open.tries + 1, ..open };
-        self.open.add(cx, number, Some(wait), open);
+        self.open.set_timer(cx, Some(wait), open);
     }
 
     fn is_last_try(&self, open: &PendingCall) -> bool {

@@ -315,9 +315,8 @@ impl RedlockClient {
             }
             return cx.too_late(round.task, round.lock, round.failed);
         }
-        let number = cx.state.request();
         let next = Round { tries: round.tries + 1, ..round };
-        self.open.add(cx, number, Some(wait), PendingVote::Rest(next));
+        self.open.set_timer(cx, Some(wait), PendingVote::Rest(next));
     }
 
     fn try_once(&mut self, cx: &mut ClientCx, round: Round) {
@@ -392,15 +391,13 @@ impl LockClient for RedlockClient {
     fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let lock = call.lock;
         if self.has_none(lock) {
-            cx.refuse_locally(lock, Ask::Renew, Reason::Nothing);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(lock, Ask::Renew, Reason::Nothing);
         }
         let (value, extended) = self.own(cx, lock);
         if extended >= self.options.most_extensions {
             // Unlimited extensions would starve other clients.
             let why = Reason::Extended(self.options.most_extensions);
-            cx.refuse_locally(lock, Ask::Renew, why);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(lock, Ask::Renew, why);
         }
         let round = Round { aim: RoundPurpose::Extend, value, ..self.blank(cx, call.task, lock) };
         self.begin(cx, round, true);
@@ -410,8 +407,7 @@ impl LockClient for RedlockClient {
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let lock = call.lock;
         if self.has_none(lock) {
-            cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
         }
         cx.doubt(lock, BeliefEnd::Released);
         let value = self.own(cx, lock).0;

@@ -375,9 +375,7 @@ impl Server {
         }
         if let Some(Inquiry::Holds(lock, token)) = body.get::<Inquiry>() {
             let holds = self.witness.holds(*lock, *token, &self.keys, Server::now(cx));
-            let name = if holds { "yes" } else { "no" };
-            let body = Body::new(name, body.request, Inquiry::Answer(holds));
-            cx.send(conn, body.with_token(Some(*token)), None);
+            cx.send(conn, Inquiry::answer(body.request, *token, holds), None);
             return;
         }
         if let Some(named) = body.get::<Rc<NamedRequest>>() {

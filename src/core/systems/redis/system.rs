@@ -156,10 +156,6 @@ impl System for Redlock {
          grants it."
     }
 
-    fn token_order(&self, _: &Settings) -> TokenOrder {
-        TokenOrder::Unordered
-    }
-
     fn wording(&self, _settings: &Settings) -> Wording {
         wording(UNORDERED)
     }

@@ -18,13 +18,8 @@ impl RedisClient {
             other.step.is_watchdog() && (other.lock, other.value) == (open.lock, open.value)
         };
         if self.hold(open.lock, open.value).is_some() && !self.open.any(watches) {
-            let number = cx.state.request();
-            self.open.add(
-                cx,
-                number,
-                Some(period),
-                PendingCall { step: CallPurpose::WatchdogRest, ..open },
-            );
+            let rest = PendingCall { step: CallPurpose::WatchdogRest, ..open };
+            self.open.set_timer(cx, Some(period), rest);
         }
     }
 

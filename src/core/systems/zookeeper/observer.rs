@@ -293,19 +293,12 @@ pub(super) fn tell(
 
 fn grant(cx: &mut Cx<'_, Locks>, lock: LockId, place: usize, zxid: Zxid) {
     let seats = cx.observer::<QueueObserver>().of.get(&lock);
-    let Some(seat) = seats.and_then(|seats| seats.get(place)) else { return };
-    let grant = Testimony::Grant {
-        lock,
-        client: seat.client,
-        mode: seat.mode,
-        token: seat.token,
-        term: None,
-        expires: None,
-        asked: true,
-        // Wake-ups are recorded when the watch event is sent.
-        woken: false,
+    let Some(&QueuedZnode { client, mode, token, .. }) = seats.and_then(|seats| seats.get(place))
+    else {
+        return;
     };
-    let grant = Grant(cx.note(grant));
+    // Wake-ups are recorded when the watch event is sent.
+    let grant = cx.note_untimed_grant(lock, client, mode, token);
     let seats = cx.observer::<QueueObserver>().of.get_mut(&lock);
     if let Some(seat) = seats.and_then(|seats| seats.get_mut(place)) {
         seat.grant = Some((grant, zxid));

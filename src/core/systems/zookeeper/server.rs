@@ -273,17 +273,15 @@ impl Actor<Locks> for Server {
     fn on_message(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
         if let Some(peered) = body.get::<PeerMessage>() {
             self.heard_peer(cx, from, conn, peered.clone());
-        } else if let Some(Inquiry::Holds(lock, token)) = body.get::<Inquiry>() {
-            let (name, answer) = match self.serves && self.holds(*lock, *token, self.token) {
-                _ if !self.serves => ("out of the quorum", Inquiry::Unknown),
-                true => ("yes", Inquiry::Answer(true)),
-                false => ("no", Inquiry::Answer(false)),
-            };
-            if self.serves {
+        } else if let Some(&Inquiry::Holds(lock, token)) = body.get() {
+            let answer = if self.serves {
                 self.note_read_of_children(cx, &self.start.locks[usize::from(lock.0)]);
-            }
-            let body = Body::new(name, body.request, answer);
-            cx.send(conn, body.with_token(Some(*token)), None);
+                Inquiry::answer(body.request, token, self.holds(lock, token, self.token))
+            } else {
+                Body::new("out of the quorum", body.request, Inquiry::Unknown)
+                    .with_token(Some(token))
+            };
+            cx.send(conn, answer, None);
         } else {
             match body.get::<Packet>() {
                 Some(Packet::Ask(request)) => {

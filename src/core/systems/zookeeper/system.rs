@@ -16,7 +16,7 @@ use crate::judge::EventSpec;
 use crate::sim::{Micros, ProcId};
 use crate::systems::consensus::Timing;
 use crate::systems::label::Labeller;
-use crate::systems::mechanism::{Mechanism, TokenOrder};
+use crate::systems::mechanism::Mechanism;
 use crate::systems::steps::Step;
 use crate::systems::{
     AdminCommand, Deployment, Example, Group, LockClient, OwnWord, Preset, Rules, ServerSpec,
@@ -39,10 +39,6 @@ impl System for ZooKeeper {
 
     fn mechanism(&self, _: &Settings) -> Mechanism {
         Mechanism::Queue("znode")
-    }
-
-    fn token_order(&self, _: &Settings) -> TokenOrder {
-        TokenOrder::Rising
     }
 
     fn wording(&self, settings: &Settings) -> Wording {

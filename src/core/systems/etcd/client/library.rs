@@ -16,8 +16,7 @@ impl EtcdClient {
         request: Option<(Request, Awaited)>,
     ) -> Flow {
         let Some((request, what)) = request else {
-            cx.refuse_locally(call.lock, ask, Reason::Nothing);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(call.lock, ask, Reason::Nothing);
         };
         let timeout = self.options.timeout;
         self.request(cx, request, asks(call.lock, ask, true, Some(timeout)), what);

@@ -141,7 +141,7 @@ impl EtcdClient {
     /// Sets the one timer of this kind.
     pub(super) fn set_timer(&mut self, cx: &mut ClientCx, at: Local, what: Awaited) {
         self.awaited.take_where(cx, |awaited| *awaited == what);
-        let (number, span) = (cx.state.request(), cx.clock(ClockKind::Mono).until(at));
-        self.awaited.add(cx, number, Some(span), what);
+        let span = cx.clock(ClockKind::Mono).until(at);
+        self.awaited.set_timer(cx, Some(span), what);
     }
 }

@@ -440,9 +440,9 @@ impl LockClient for ZooKeeperClient {
     fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let lock = call.lock;
         if self.place(lock).znode.is_none() {
-            cx.refuse_locally(lock, Ask::Renew, Reason::Nothing);
+            let refused = cx.refuse_locally(lock, Ask::Renew, Reason::Nothing);
             cx.doubt(lock, BeliefEnd::Refused);
-            return Flow::Done(Outcome::Refused);
+            return refused;
         }
         self.run(cx, call, LockInstruction::Renew)
     }
@@ -461,8 +461,7 @@ impl LockClient for ZooKeeperClient {
         if self.place(lock).znode.is_none() {
             // The client has no znode to delete (Curator throws an exception, kazoo returns
             // `False`).
-            cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
-            return Flow::Done(Outcome::Refused);
+            return cx.refuse_locally(lock, Ask::Release, Reason::Nothing);
         }
         self.run(cx, call, LockInstruction::Release)
     }
