@@ -246,8 +246,9 @@ impl DerefMut for ClientCx<'_, '_> {
 }
 
 /// The starting point of a client's own deadline.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum DeadlineStart {
+    #[default]
     FromSend,
     FromReceipt,
     Never,

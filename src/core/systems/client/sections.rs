@@ -45,7 +45,7 @@ pub(super) enum OperationKind {
     Other,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 struct TaskWork {
     task: u16,
     /// The locks that the task acquired and still believes it holds.
@@ -74,8 +74,7 @@ impl Work {
     fn of(&mut self, cx: &Cx<'_, Locks>, task: usize) -> &mut TaskWork {
         let task = if cx.is_handler(task) { self.loser } else { task as u16 };
         let at = self.tasks.iter().position(|t| t.task == task).unwrap_or_else(|| {
-            let (locks, known) = (Vec::new(), Vec::new());
-            self.tasks.push(TaskWork { task, locks, section: None, known });
+            self.tasks.push(TaskWork { task, ..TaskWork::default() });
             self.tasks.len() - 1
         });
         &mut self.tasks[at]

@@ -54,7 +54,7 @@ struct Consumer {
     released: Vec<Position>,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct KafkaClient {
     broker: ProcId,
     partitions: u16,
@@ -67,15 +67,8 @@ pub(super) struct KafkaClient {
 
 impl KafkaClient {
     pub fn new(settings: &Settings, broker: ProcId) -> KafkaClient {
-        let mut client = KafkaClient {
-            broker,
-            partitions: settings.locks().len() as u16,
-            timeout: Micros::ZERO,
-            heartbeat: Micros::ZERO,
-            max_poll_interval: Micros::ZERO,
-            pending: Requests::default(),
-            consumer: Consumer::default(),
-        };
+        let partitions = settings.locks().len() as u16;
+        let mut client = KafkaClient { broker, partitions, ..KafkaClient::default() };
         client.on_settings(settings);
         client
     }

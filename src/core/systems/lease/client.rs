@@ -27,7 +27,7 @@ struct PendingCall {
     conn: Option<ConnId>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(super) struct LeaseClient {
     service: ProcId,
     open: Requests<PendingCall>,
@@ -41,8 +41,9 @@ pub(super) struct LeaseClient {
 }
 
 /// How a client ends its lease.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 enum Release {
+    #[default]
     Correct,
     Careless,
     GetThenDel,
@@ -50,17 +51,7 @@ enum Release {
 
 impl LeaseClient {
     pub(super) fn new(settings: &Settings, service: ProcId) -> LeaseClient {
-        let mut client = LeaseClient {
-            service,
-            open: Requests::default(),
-            queue: true,
-            retry: Micros::ZERO,
-            timeout: Micros::ZERO,
-            counts: DeadlineStart::FromSend,
-            rule: TokenRule::Generation,
-            careless_renewal: false,
-            release: Release::Correct,
-        };
+        let mut client = LeaseClient { service, ..LeaseClient::default() };
         client.on_settings(settings);
         client
     }

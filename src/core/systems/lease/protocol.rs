@@ -4,8 +4,9 @@ use crate::judge::{Grant, LockId, Mode, Token};
 use crate::sim::{Micros, ProcId};
 use crate::systems::Settings;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum TokenRule {
+    #[default]
     Generation,
     Random,
     SetThenIncr,

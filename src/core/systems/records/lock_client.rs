@@ -48,7 +48,7 @@ struct Item {
     is_late: bool,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct DynamoLockClient {
     server: ProcId,
     ttl: Option<Micros>,
@@ -62,16 +62,7 @@ pub(super) struct DynamoLockClient {
 
 impl DynamoLockClient {
     pub fn new(settings: &Settings, server: ProcId) -> DynamoLockClient {
-        let mut client = DynamoLockClient {
-            server,
-            ttl: None,
-            period: Micros::ZERO,
-            poll: Micros::ZERO,
-            timeout: Micros::ZERO,
-            accepts_own_version: false,
-            items: Table::new(),
-            awaited: Requests::default(),
-        };
+        let mut client = DynamoLockClient { server, ..DynamoLockClient::default() };
         client.on_settings(settings);
         client
     }

@@ -43,7 +43,7 @@ impl Persistence {
 }
 
 /// A server's snapshot and append-only file. Each is stored as the keyspace that it restores.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct Files {
     snapshot: Disk<Rc<Keyspace>>,
     log: Disk<Rc<Keyspace>>,
@@ -56,11 +56,6 @@ pub struct Files {
 }
 
 impl Files {
-    /// No files.
-    pub fn empty() -> Files {
-        Files { snapshot: Disk::default(), log: Disk::default(), synced: 0, written: 0, dirty: 0 }
-    }
-
     /// Takes a snapshot. A snapshot is durable once it has its final file name.
     pub fn save(&mut self, keys: &Keyspace) {
         *self.snapshot.write() = Rc::new(keys.clone());
@@ -181,7 +176,7 @@ mod tests {
         let append_only = true;
         let persistence = Persistence { save: Rc::new([]), append_only, fsync };
         let (mut keys, mut files, mut synced) =
-            (Keyspace::default(), Files::empty(), Keyspace::default());
+            (Keyspace::default(), Files::default(), Keyspace::default());
         let mut now = 1_000;
         for ordinal in 1..60 {
             now += draw(seed, ordinal * 8 + 4, 30) as i64;

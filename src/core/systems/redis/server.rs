@@ -106,7 +106,7 @@ impl Server {
             start,
             config,
             keys: Keyspace::default(),
-            files: Files::empty(),
+            files: Files::default(),
             sessions: Vec::new(),
             scripts: Default::default(),
             typed: Vec::new(),

@@ -3,9 +3,10 @@
 use crate::systems::Settings;
 
 /// The kind of check.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Check {
     /// Accepts every write.
+    #[default]
     None,
     /// Compares the token with the highest one seen.
     Token(Tokens),

@@ -12,7 +12,7 @@ use crate::systems::Settings;
 type Marks = Table<LockId, Token>;
 
 /// The check that the setting `resource.check` selects, and the marks that it has stored.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(super) struct Guard {
     place: CheckedBy,
     pub check: Check,
@@ -101,16 +101,7 @@ impl Guard {
     }
 
     pub fn new(place: CheckedBy, settings: &Settings) -> Guard {
-        let (kept, memory) = (Disk::default(), Marks::new());
-        let mut guard = Guard {
-            place,
-            check: Check::None,
-            reads_carry_token: false,
-            shared: false,
-            has_fenced: false,
-            kept,
-            memory,
-        };
+        let mut guard = Guard { place, ..Guard::default() };
         guard.configure(settings);
         guard
     }
@@ -156,9 +147,10 @@ impl Guard {
 }
 
 /// The node that runs the check.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum CheckedBy {
     /// The resource itself.
+    #[default]
     Resource,
     /// A gateway in front of the resource.
     Gateway,

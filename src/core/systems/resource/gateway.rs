@@ -58,7 +58,7 @@ pub(super) struct ForwardedTo {
 }
 
 /// A gateway in front of all resources.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct Gateway {
     pub(super) guard: Guard,
     gap: Micros,
@@ -76,16 +76,8 @@ pub struct Gateway {
 impl Gateway {
     /// A gateway in front of the resources that hold these cells.
     pub fn new(settings: &Settings, homes: Vec<ProcId>) -> Gateway {
-        let mut gateway = Gateway {
-            guard: Guard::new(CheckedBy::Gateway, settings),
-            gap: Micros::ZERO,
-            timeout: Micros::ZERO,
-            serial: false,
-            homes,
-            stages: Vec::new(),
-            waiting: VecDeque::new(),
-            numbers: 0,
-        };
+        let guard = Guard::new(CheckedBy::Gateway, settings);
+        let mut gateway = Gateway { guard, homes, ..Gateway::default() };
         gateway.on_settings(settings);
         gateway
     }

@@ -19,7 +19,7 @@ use crate::systems::{
 };
 
 /// The library of one client.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(crate) struct ZooKeeperClient {
     pub(super) handle: Handle,
     pub(super) options: ClientOptions,
@@ -48,17 +48,7 @@ impl ZooKeeperClient {
             handle: Handle::new(servers, options),
             options,
             parents: settings.locks().iter().map(|name| Path::of_lock(name)).collect(),
-            places: Vec::new(),
-            attempts: Vec::new(),
-            counted: 0,
-            open: Vec::new(),
-            parked: Vec::new(),
-            limits: Requests::default(),
-            names: 0,
-            ended: None,
-            me: None,
-            named: NamedCalls::default(),
-            seeks_own_znode: false,
+            ..ZooKeeperClient::default()
         }
     }
 

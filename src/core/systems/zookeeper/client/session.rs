@@ -39,9 +39,10 @@ pub(super) enum SessionEvent {
     Expired,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum HandleState {
     /// The handle was never opened, or is closed for good.
+    #[default]
     Closed,
     /// The handle backs off until this time, then tries the next server.
     Resting(Local),
@@ -66,7 +67,7 @@ struct SentRequest {
     note: Option<Testimony>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(super) struct Handle {
     servers: Vec<ProcId>,
     /// The index of the current or next server.
@@ -101,27 +102,7 @@ pub(super) struct Handle {
 
 impl Handle {
     pub(super) fn new(servers: &[ProcId], options: ClientOptions) -> Handle {
-        Handle {
-            servers: servers.to_vec(),
-            at: 0,
-            last: 0,
-            state: HandleState::Closed,
-            conn: None,
-            session: None,
-            expired: false,
-            timeout: options.timeout,
-            seen: Zxid(0),
-            asked: Vec::new(),
-            watches: Set::new(),
-            sent: Local(0),
-            heard: Local(0),
-            reached: Local(0),
-            ping: Local(0),
-            lost: None,
-            alarm: None,
-            rests: 0,
-            options,
-        }
+        Handle { servers: servers.to_vec(), timeout: options.timeout, options, ..Handle::default() }
     }
 
     pub(super) fn configure(&mut self, options: ClientOptions) {
