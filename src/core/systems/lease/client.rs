@@ -1,6 +1,6 @@
 //! The client library of the lease service: acquire, renew and release, with timeouts and retries.
 
-use super::protocol::{Reply, Request, TokenRule};
+use super::protocol::{Action, Reply, Request, TokenRule};
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
 use crate::sim::{ClockKind, ConnId, Flow, Local, Micros, Outcome, ProcId, Waiting};
 use crate::systems::client::DeadlineStart;
@@ -56,29 +56,26 @@ impl LeaseClient {
         client
     }
 
-    fn send_acquire(&mut self, cx: &mut ClientCx, mut open: PendingCall, first: bool) {
-        let number = cx.state.request();
-        let (lock, mode) = (open.lock, open.mode);
-        let owner = (cx.me(), cx.state.life());
-        let request = Request::Acquire { lock, mode, owner, queue: self.queue };
-        let now = cx.clock(ClockKind::Mono);
-        let left = open.until.map(|until| now.until(until));
-        // A queued client may wait indefinitely, so the request timeout does not apply.
-        let patience = if self.queue {
-            left
-        } else {
-            Some(left.map_or(self.timeout, |l| l.min(self.timeout)))
+    /// Sends a request, and waits for its reply.
+    fn send(&mut self, cx: &mut ClientCx, body: Body, open: PendingCall, first: bool) {
+        let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
+        let patience = match open.ask {
+            // A queued client may wait indefinitely, so the request timeout does not apply.
+            Ask::Acquire if self.queue => left,
+            Ask::Acquire => Some(left.map_or(self.timeout, |left| left.min(self.timeout))),
+            _ => Some(self.timeout),
         };
-        let sent = cx.deadline_clock();
-        open =
-            PendingCall { number, sent, resting: false, ask: Ask::Acquire, granted: None, ..open };
-        cx.ask(
-            self.service,
-            Body::new("acquire", number, request),
-            asks(lock, Ask::Acquire, first, patience),
-        );
-        open.conn = cx.connection(self.service);
-        self.open.add(cx, number, patience, open);
+        let number = body.request;
+        cx.ask(self.service, body, asks(open.lock, open.ask, first, patience));
+        let conn = cx.connection(self.service);
+        self.open.add(cx, number, patience, PendingCall { conn, ..open });
+    }
+
+    fn send_acquire(&mut self, cx: &mut ClientCx, open: PendingCall, first: bool) {
+        let action = Action::Acquire { mode: open.mode, queue: self.queue };
+        let body = message(cx, "acquire", open.lock, action);
+        let (number, sent) = (body.request, cx.deadline_clock());
+        self.send(cx, body, PendingCall { number, sent, resting: false, ..open }, first);
     }
 
     /// Ends the belief and sends the release.
@@ -86,26 +83,19 @@ impl LeaseClient {
         cx.doubt(lock, BeliefEnd::Released);
         let open = self.blank(cx, task, lock, Ask::Release);
         let careless = self.release != Release::Correct;
-        let (owner, grant) = ((cx.me(), cx.state.life()), cx.state.last_grant(lock));
-        self.simple(cx, "release", Request::Release { lock, owner, grant, careless }, open)
+        let grant = cx.state.last_grant(lock);
+        self.simple(cx, "release", Action::Release { grant, careless }, open)
     }
 
     fn simple(
         &mut self,
         cx: &mut ClientCx,
         name: &'static str,
-        request: Request,
-        mut open: PendingCall,
+        action: Action,
+        open: PendingCall,
     ) -> Flow {
-        let number = cx.state.request();
-        let within = Some(self.timeout);
-        cx.ask(
-            self.service,
-            Body::new(name, number, request),
-            asks(open.lock, open.ask, true, within),
-        );
-        open.conn = cx.connection(self.service);
-        self.open.add(cx, number, within, open);
+        let body = message(cx, name, open.lock, action);
+        self.send(cx, body, open, true);
         let until = Some(cx.clock(ClockKind::Mono).plus(self.timeout));
         // Show the program's keyword, not the request's name.
         let verb = if open.ask == Ask::Holder { "release" } else { name };
@@ -132,25 +122,18 @@ impl LeaseClient {
     fn again_later(&mut self, cx: &mut ClientCx, open: PendingCall, how: Outcome) {
         let (now, wait) = (cx.clock(ClockKind::Mono), self.retry);
         if open.until.is_some_and(|until| now.plus(wait) >= until) {
-            return self.give_up(cx, &open, how);
+            if how == Outcome::Timeout {
+                LeaseClient::withdraw(cx, &open);
+            }
+            return cx.too_late(open.task, open.lock, how);
         }
         self.open.set_timer(cx, Some(wait), PendingCall { resting: true, ..open });
-    }
-
-    /// Ends an acquire that ran out of time.
-    fn give_up(&mut self, cx: &mut ClientCx, open: &PendingCall, how: Outcome) {
-        if how == Outcome::Timeout {
-            LeaseClient::withdraw(cx, open);
-        }
-        cx.too_late(open.task, open.lock, how);
     }
 
     /// Withdraws an acquire. Uses the acquire's connection, so the withdrawal cannot overtake it.
     fn withdraw(cx: &mut ClientCx, open: &PendingCall) {
         let Some(conn) = open.conn else { return };
-        let (lock, owner, asked) = (open.lock, (cx.me(), cx.state.life()), open.number);
-        let body =
-            Body::new("withdraw", cx.state.request(), Request::Withdraw { lock, owner, asked });
+        let body = message(cx, "withdraw", open.lock, Action::Withdraw { asked: open.number });
         cx.send(conn, body, None);
     }
 
@@ -168,15 +151,9 @@ impl LeaseClient {
             _ => None,
         };
         if let (Some(name), true) = (fetched, token.is_none()) {
-            let number = cx.state.request();
-            let request = Request::Token { lock: open.lock, grant, rule: self.rule };
-            let within = Some(self.timeout);
-            let note = asks(open.lock, Ask::Token, true, within);
-            cx.ask(self.service, Body::new(name, number, request), note);
-            let (granted, conn) = (Some((grant, deadline)), cx.connection(self.service));
-            let open = PendingCall { ask: Ask::Token, granted, conn, ..open };
-            self.open.add(cx, number, within, open);
-            return;
+            let body = message(cx, name, open.lock, Action::Token { grant, rule: self.rule });
+            let open = PendingCall { ask: Ask::Token, granted: Some((grant, deadline)), ..open };
+            return self.send(cx, body, open, true);
         }
         if !cx.waits(open.task) {
             cx.granted_to_stopped_task(open.lock);
@@ -206,17 +183,14 @@ impl LeaseClient {
                 cx.extend(open.lock, deadline);
                 cx.answer(open.task, open.lock, Ask::Renew, Outcome::Ok);
             }
-            (ask @ Ask::Renew, _) => cx.refused(open.task, open.lock, ask),
             (Ask::Holder, Reply::Holder(true)) => {
                 cx.note(Testimony::Answer(open.lock, Ask::Holder, Outcome::Ok));
                 // A program that was stopped meanwhile sends nothing more.
-                if cx.waits(open.task)
-                    && let Flow::Done(outcome) = self.send_release(cx, open.task, open.lock)
-                {
-                    cx.finish(open.task, outcome);
+                if cx.waits(open.task) {
+                    self.send_release(cx, open.task, open.lock);
                 }
             }
-            (ask @ Ask::Holder, _) => cx.refused(open.task, open.lock, ask),
+            (ask @ (Ask::Renew | Ask::Holder), _) => cx.refused(open.task, open.lock, ask),
             (Ask::Release, Reply::Released) => {
                 cx.answer(open.task, open.lock, Ask::Release, cx.state.released(open.lock));
             }
@@ -224,6 +198,26 @@ impl LeaseClient {
             _ => {}
         }
     }
+
+    /// Handles a request that has timed out or lost its connection.
+    fn unanswered(&mut self, cx: &mut ClientCx, open: PendingCall, how: Outcome) {
+        match open.ask {
+            // An unanswered attempt has an unknown outcome. Retrying is safe because the lock is
+            // re-entrant.
+            Ask::Acquire => self.again_later(cx, open, how),
+            Ask::Token => {
+                cx.note(Testimony::Answer(open.lock, Ask::Token, how));
+                cx.answer(open.task, open.lock, Ask::Acquire, how);
+            }
+            ask => cx.answer(open.task, open.lock, ask, how),
+        }
+    }
+}
+
+/// A request from this client, with a new number.
+fn message(cx: &mut ClientCx, name: &'static str, lock: LockId, action: Action) -> Body {
+    let owner = (cx.me(), cx.state.life());
+    Body::new(name, cx.state.request(), Request { lock, owner, action })
 }
 
 impl LockClient for LeaseClient {
@@ -244,10 +238,10 @@ impl LockClient for LeaseClient {
 
     fn renew(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
         let lock = call.lock;
-        let (owner, grant) = ((cx.me(), cx.state.life()), cx.state.last_grant(lock));
+        let grant = cx.state.last_grant(lock);
         let open = self.blank(cx, call.task, lock, Ask::Renew);
         let careless = self.careless_renewal;
-        self.simple(cx, "renew", Request::Renew { lock, owner, grant, careless }, open)
+        self.simple(cx, "renew", Action::Renew { grant, careless }, open)
     }
 
     fn release(&mut self, cx: &mut ClientCx, call: LockCall) -> Flow {
@@ -255,9 +249,9 @@ impl LockClient for LeaseClient {
         if self.release != Release::GetThenDel {
             return self.send_release(cx, call.task, lock);
         }
-        let (owner, grant) = ((cx.me(), cx.state.life()), cx.state.last_grant(lock));
+        let grant = cx.state.last_grant(lock);
         let open = self.blank(cx, call.task, lock, Ask::Holder);
-        self.simple(cx, "question", Request::Holder { lock, owner, grant }, open)
+        self.simple(cx, "question", Action::Holder { grant }, open)
     }
 
     fn on_message(&mut self, cx: &mut ClientCx, _: (ProcId, ConnId), body: &Body) {
@@ -281,33 +275,14 @@ impl LockClient for LeaseClient {
             return;
         }
         cx.hang_up(self.service, open.conn);
-        match open.ask {
-            // An unanswered attempt has an unknown outcome. Retrying is safe because the lock is
-            // re-entrant.
-            Ask::Acquire if open.until.is_none_or(|u| cx.clock(ClockKind::Mono) < u) => {
-                self.again_later(cx, open, Outcome::Timeout);
-            }
-            Ask::Acquire => self.give_up(cx, &open, Outcome::Timeout),
-            Ask::Token => {
-                cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Timeout));
-                cx.answer(open.task, open.lock, Ask::Acquire, Outcome::Timeout);
-            }
-            ask => cx.answer(open.task, open.lock, ask, Outcome::Timeout),
-        }
+        self.unanswered(cx, open, Outcome::Timeout);
     }
 
     fn on_closed(&mut self, cx: &mut ClientCx, peer: ProcId, conn: ConnId) {
         let here = peer == self.service;
         let on_it = |open: &PendingCall| here && !open.resting && open.conn <= Some(conn);
         for open in self.open.take_where(cx, on_it) {
-            match open.ask {
-                Ask::Acquire => self.again_later(cx, open, Outcome::Closed),
-                Ask::Token => {
-                    cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Closed));
-                    cx.answer(open.task, open.lock, Ask::Acquire, Outcome::Closed);
-                }
-                ask => cx.answer(open.task, open.lock, ask, Outcome::Closed),
-            }
+            self.unanswered(cx, open, Outcome::Closed);
         }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::judge::{Grant, LockId, Mode, Token};
 use crate::sim::{Micros, ProcId};
-use crate::systems::Settings;
+use crate::systems::{Body, Settings};
 
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub(super) enum TokenRule {
@@ -30,59 +30,42 @@ impl TokenRule {
 pub(super) type Owner = (ProcId, u32);
 
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Request {
+pub(super) struct Request {
+    pub lock: LockId,
+    pub owner: Owner,
+    pub action: Action,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Action {
     Acquire {
-        lock: LockId,
         mode: Mode,
-        owner: Owner,
         queue: bool,
     },
     /// Cancels the acquire with the number `asked`. The client expects no reply.
     Withdraw {
-        lock: LockId,
-        owner: Owner,
         asked: u64,
     },
     Renew {
-        lock: LockId,
-        owner: Owner,
         /// `None` if the client never had a grant.
         grant: Option<Grant>,
         /// Re-creates the lease if it is gone.
         careless: bool,
     },
     Release {
-        lock: LockId,
-        owner: Owner,
         grant: Option<Grant>,
         /// Ends any lease, regardless of its owner.
         careless: bool,
     },
     /// Asks whether this grant's lease still exists.
     Holder {
-        lock: LockId,
-        owner: Owner,
         grant: Option<Grant>,
     },
     /// Fetches a grant's token: a counter's next value, or the lock's newest generation.
     Token {
-        lock: LockId,
         grant: Grant,
         rule: TokenRule,
     },
-}
-
-impl Request {
-    pub(super) fn lock(self) -> LockId {
-        match self {
-            Request::Acquire { lock, .. }
-            | Request::Withdraw { lock, .. }
-            | Request::Renew { lock, .. }
-            | Request::Release { lock, .. }
-            | Request::Holder { lock, .. }
-            | Request::Token { lock, .. } => lock,
-        }
-    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -102,4 +85,21 @@ pub(super) enum Reply {
     Released,
     Holder(bool),
     Count(Token),
+}
+
+impl Reply {
+    /// The message that answers the request with this number.
+    pub(super) fn body(self, request: u64) -> Body {
+        let (name, token) = match self {
+            Reply::Granted { token, .. } => ("granted", token),
+            Reply::Refused => ("refused", None),
+            Reply::Queued => ("queued", None),
+            Reply::Renewed { .. } => ("renewed", None),
+            Reply::Released => ("released", None),
+            Reply::Holder(true) => ("it is yours", None),
+            Reply::Holder(false) => ("it is not yours", None),
+            Reply::Count(token) => ("count", Some(token)),
+        };
+        Body::new(name, request, self).with_token(token)
+    }
 }

@@ -4,7 +4,7 @@
 //! for the TTL. When it fires, `expire` ends the lease without telling its holder, and `admit`
 //! grants the lock to the next waiter. `on_message` and `on_timer`, below, are the entry points.
 
-use super::protocol::{Owner, Reply, Request, TokenRule};
+use super::protocol::{Action, Owner, Reply, Request, TokenRule};
 use super::state::{Ledger, Lessee, LockState, Store, Waiter};
 use crate::judge::{Ask, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{
@@ -30,56 +30,50 @@ pub(super) struct Server {
 
 impl Server {
     /// Handles a request for a lock. With `queue`, a client that cannot have it now waits in line.
-    fn acquire(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, waiter: Waiter, queue: bool) {
-        let Waiter { owner, mode, conn, request } = waiter;
+    fn acquire(
+        &mut self,
+        cx: &mut Cx<'_, Locks>,
+        lock: LockId,
+        waiter: Waiter,
+        queue: bool,
+    ) -> Reply {
+        let Waiter { owner, mode, request, .. } = waiter;
         // Re-entry renews the lease and keeps its generation. Re-entry cannot upgrade a shared
         // lease. An upgrade is a new request, which waits until every holder is gone.
         let covers = |h: &Lessee| h.owner == owner && (h.mode == mode || h.mode == Mode::Exclusive);
         if let Some(index) = self.state(lock).holders.iter().position(covers) {
             self.extend(cx, lock, index);
-            let lessee = self.state(lock).holders[index];
-            let (grant, token, ttl) = (lessee.grant, lessee.token, self.ttl);
             // The reply tells the client which grant it holds.
             let lessee = &mut self.state(lock).holders[index];
+            let (grant, token) = (lessee.grant, lessee.token);
             (lessee.known_as, lessee.asked) = (Some(grant), request);
-            let reply = Reply::Granted { grant, token, ttl, waited: false };
-            cx.send(conn, Body::new("granted", request, reply).with_token(token), None);
-            return;
+            return Reply::Granted { grant, token, ttl: self.ttl, waited: false };
         }
         let now = cx.clock(self.clock);
         if self.state(lock).admits(mode, now) {
-            self.grant(cx, lock, waiter, false);
-            return;
+            return self.grant(cx, lock, (owner, mode), false, request);
         }
         let why = self.reason(cx, lock, owner.0, mode);
         if queue {
             cx.note(Testimony::Queue(lock, owner.0, why));
             self.state(lock).waiting.retain(|w| w.owner != owner);
             self.state(lock).waiting.push_back(waiter);
-            cx.send(conn, Body::new("queued", request, Reply::Queued), None);
+            Reply::Queued
         } else {
             cx.note(Testimony::Refuse(lock, owner.0, Ask::Acquire, why));
-            cx.send(conn, Body::new("refused", request, Reply::Refused), None);
+            Reply::Refused
         }
     }
 
-    /// Creates a lease, and sends its token to the client.
-    fn grant(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, waiter: Waiter, woken: bool) {
-        let (grant, token) =
-            self.lend(cx, lock, (waiter.owner, waiter.mode), woken, waiter.request);
-        let reply = Reply::Granted { grant, token, ttl: self.ttl, waited: woken };
-        cx.send(waiter.conn, Body::new("granted", waiter.request, reply).with_token(token), None);
-    }
-
     /// Creates a lease. `asked` is the request number, or 0 if a renewal creates the lease.
-    fn lend(
+    fn grant(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         lock: LockId,
         (owner, mode): (Owner, Mode),
         woken: bool,
         asked: u64,
-    ) -> (Grant, Option<Token>) {
+    ) -> Reply {
         let count = self.ledger.write().grants.entry(lock).or_default();
         *count += 1;
         let ordinal = *count;
@@ -105,7 +99,7 @@ impl Server {
         let (known_as, over) = (Some(grant), None);
         let lessee = Lessee { owner, mode, grant, known_as, asked, token, expiry, over };
         self.state(lock).holders.push(lessee);
-        (grant, token)
+        Reply::Granted { grant, token, ttl: self.ttl, waited: woken }
     }
 
     /// Ends every expired lease. Every request calls this first, because a resumed service handles
@@ -136,7 +130,8 @@ impl Server {
                 break;
             }
             self.state(lock).waiting.pop_front();
-            self.grant(cx, lock, waiter, true);
+            let reply = self.grant(cx, lock, (waiter.owner, waiter.mode), true, waiter.request);
+            cx.send(waiter.conn, reply.body(waiter.request), None);
         }
     }
 
@@ -155,6 +150,12 @@ impl Server {
         }
     }
 
+    /// Reports that a client asks about a lease that it does not have.
+    fn note_refusal(&self, cx: &mut Cx<'_, Locks>, lock: LockId, client: ProcId, ask: Ask) {
+        let why = self.reason(cx, lock, client, Mode::Exclusive);
+        cx.note(Testimony::Refuse(lock, client, ask, why));
+    }
+
     /// Cancels an acquire. Frees any lease already granted for it, because the client will never
     /// use that lease.
     fn withdraw(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, owner: Owner, asked: u64) {
@@ -164,7 +165,6 @@ impl Server {
         if let Some(index) = state.holders.iter().position(granted) {
             self.free(cx, lock, index, TruthEnd::Released);
         }
-        self.admit(cx, lock);
     }
 
     /// Ends a lease before its expiry.
@@ -223,76 +223,56 @@ impl Server {
     fn renew(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        request: u64,
         lock: LockId,
         (owner, grant, careless): (Owner, Option<Grant>, bool),
-    ) {
+    ) -> Reply {
         let now = cx.clock(self.clock);
-        let mine = self.state(lock).holders.iter().position(|h| h.is(owner, grant));
-        let reply = match mine {
-            Some(index) => {
-                self.extend(cx, lock, index);
-                Body::new("renewed", request, Reply::Renewed { ttl: self.ttl })
+        if let Some(index) = self.state(lock).holders.iter().position(|h| h.is(owner, grant)) {
+            self.extend(cx, lock, index);
+        } else if careless && self.state(lock).admits(Mode::Exclusive, now) {
+            self.grant(cx, lock, (owner, Mode::Exclusive), false, 0);
+            // The client is not told about the new grant.
+            if let Some(lessee) = self.state(lock).holders.last_mut() {
+                lessee.known_as = grant;
             }
-            None if careless && self.state(lock).admits(Mode::Exclusive, now) => {
-                self.lend(cx, lock, (owner, Mode::Exclusive), false, 0);
-                // The client is not told about the new grant.
-                if let Some(lessee) = self.state(lock).holders.last_mut() {
-                    lessee.known_as = grant;
-                }
-                Body::new("renewed", request, Reply::Renewed { ttl: self.ttl })
-            }
-            None => {
-                let why = self.reason(cx, lock, owner.0, Mode::Exclusive);
-                cx.note(Testimony::Refuse(lock, owner.0, Ask::Renew, why));
-                Body::new("refused", request, Reply::Refused)
-            }
-        };
-        cx.send(conn, reply, None);
+        } else {
+            self.note_refusal(cx, lock, owner.0, Ask::Renew);
+            return Reply::Refused;
+        }
+        Reply::Renewed { ttl: self.ttl }
     }
 
     fn release(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        request: u64,
         lock: LockId,
         (owner, grant, careless): (Owner, Option<Grant>, bool),
-    ) {
-        let mut any = false;
+    ) -> Reply {
         let ends = |h: &Lessee| careless || h.is(owner, grant);
+        if !self.state(lock).holders.iter().any(ends) {
+            self.note_refusal(cx, lock, owner.0, Ask::Release);
+            return Reply::Refused;
+        }
         while let Some(index) = self.state(lock).holders.iter().position(ends) {
             let own = self.state(lock).holders[index].is(owner, grant);
             let why = if own { TruthEnd::Released } else { TruthEnd::Removed(owner.0) };
             self.free(cx, lock, index, why);
-            any = true;
         }
-        if any {
-            cx.send(conn, Body::new("released", request, Reply::Released), None);
-            self.admit(cx, lock);
-        } else {
-            let why = self.reason(cx, lock, owner.0, Mode::Exclusive);
-            cx.note(Testimony::Refuse(lock, owner.0, Ask::Release, why));
-            cx.send(conn, Body::new("refused", request, Reply::Refused), None);
-        }
+        Reply::Released
     }
 
     /// Replies whether the grant's lease exists right now.
     fn holder(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        request: u64,
-        (lock, owner, grant): (LockId, Owner, Option<Grant>),
-    ) {
+        lock: LockId,
+        (owner, grant): (Owner, Option<Grant>),
+    ) -> Reply {
         let own = self.state(lock).holders.iter().any(|h| h.is(owner, grant));
         if !own {
-            let why = self.reason(cx, lock, owner.0, Mode::Exclusive);
-            cx.note(Testimony::Refuse(lock, owner.0, Ask::Holder, why));
+            self.note_refusal(cx, lock, owner.0, Ask::Holder);
         }
-        let name = if own { "it is yours" } else { "it is not yours" };
-        cx.send(conn, Body::new(name, request, Reply::Holder(own)), None);
+        Reply::Holder(own)
     }
 
     /// The service's wall clock in milliseconds. The token decreases if that clock goes back.
@@ -304,10 +284,10 @@ impl Server {
     fn late_token(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        request: u64,
-        (lock, grant, rule): (LockId, Grant, TokenRule),
-    ) {
+        lock: LockId,
+        grant: Grant,
+        rule: TokenRule,
+    ) -> Reply {
         let ledger = self.ledger.write();
         let count = *match rule {
             TokenRule::ReadLate => ledger.grants.entry(lock).or_default(),
@@ -323,8 +303,7 @@ impl Server {
             h.token = Some(token);
         }
         cx.note(Testimony::Mint(grant, token));
-        let body = Body::new("count", request, Reply::Count(token)).with_token(Some(token));
-        cx.send(conn, body, None);
+        Reply::Count(token)
     }
 
     /// Replies whether the token belongs to a holder right now.
@@ -361,16 +340,8 @@ impl Server {
             locks: vec![LockState::default(); locks],
             ledger: Disk::default(),
         };
-        service.configure(settings);
+        service.on_settings(settings);
         service
-    }
-
-    fn configure(&mut self, settings: &Settings) {
-        self.ttl = settings.optional_duration("lease.ttl");
-        self.rule = TokenRule::of(settings);
-        self.delay = settings.duration("lock.delay");
-        self.store = Store::of(settings);
-        self.clock = settings.clock_kind("lease.clock");
     }
 
     fn state(&mut self, lock: LockId) -> &mut LockState {
@@ -388,36 +359,26 @@ impl Actor<Locks> for Server {
         if let Some(asked) = body.get::<Inquiry>() {
             return self.inquired(cx, conn, number, *asked);
         }
-        let request = body.get::<Request>().copied();
-        if let Some(request) = request {
-            self.expire(cx, request.lock());
-        }
-        match request {
-            Some(Request::Acquire { lock, mode, owner, queue }) => {
+        let Some(&Request { lock, owner, action }) = body.get() else { return };
+        self.expire(cx, lock);
+        let reply = match action {
+            Action::Acquire { mode, queue } => {
                 let waiter = Waiter { owner, mode, conn, request: number };
-                self.acquire(cx, lock, waiter, queue);
+                self.acquire(cx, lock, waiter, queue)
             }
-            Some(Request::Renew { lock, owner, grant, careless }) => {
-                self.renew(cx, conn, number, lock, (owner, grant, careless));
-            }
-            Some(Request::Withdraw { lock, owner, asked }) => {
+            Action::Renew { grant, careless } => self.renew(cx, lock, (owner, grant, careless)),
+            Action::Withdraw { asked } => {
                 self.withdraw(cx, lock, owner, asked);
+                return self.admit(cx, lock);
             }
-            Some(Request::Release { lock, owner, grant, careless }) => {
-                self.release(cx, conn, number, lock, (owner, grant, careless));
-            }
-            Some(Request::Holder { lock, owner, grant }) => {
-                self.holder(cx, conn, number, (lock, owner, grant));
-            }
-            Some(Request::Token { lock, grant, rule }) => {
-                self.late_token(cx, conn, number, (lock, grant, rule));
-            }
-            None => {}
-        }
-        // An expiry that a request has noticed cancels the timer that would admit the waiters.
-        if let Some(request) = request {
-            self.admit(cx, request.lock());
-        }
+            Action::Release { grant, careless } => self.release(cx, lock, (owner, grant, careless)),
+            Action::Holder { grant } => self.holder(cx, lock, (owner, grant)),
+            Action::Token { grant, rule } => self.late_token(cx, lock, grant, rule),
+        };
+        cx.send(conn, reply.body(number), None);
+        // A release makes room for the waiters. So does an expiry that a request has noticed, which
+        // cancels the timer that would admit them.
+        self.admit(cx, lock);
     }
 
     fn heeds(&self, body: &Body, _: Micros, _: &Clocks) -> bool {
@@ -488,7 +449,11 @@ impl Actor<Locks> for Server {
     }
 
     fn on_settings(&mut self, settings: &Settings) {
-        self.configure(settings);
+        self.ttl = settings.optional_duration("lease.ttl");
+        self.rule = TokenRule::of(settings);
+        self.delay = settings.duration("lock.delay");
+        self.store = Store::of(settings);
+        self.clock = settings.clock_kind("lease.clock");
     }
 
     fn busy(&self) -> bool {
