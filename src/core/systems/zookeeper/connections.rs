@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::peer_protocol::PeerMessage;
 use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, CreateMode, Packet, Password, Reply, Request, SessionId};
 use super::server::{ClientConnection, Needs, QueuedRequest, Server};
@@ -106,10 +107,7 @@ impl Server {
                 (session, Proposal::Validate)
             }
         };
-        let (before, left) =
-            std::mem::take(&mut self.left).into_iter().partition(|left| left.0 == session);
-        self.left = left;
-        let works = Vec::into_iter(before).map(|left| left.1).collect();
+        let works = self.left.extract_if(.., |left| left.0 == session).map(|left| left.1).collect();
         self.links.push(ClientConnection { conn, peer, session, timeout, works });
         if self.lead.is_none() {
             self.touched.insert(session, timeout);
@@ -184,8 +182,10 @@ impl Server {
     pub(super) fn pass_to_leader(&mut self, cx: &mut Cx<'_, Locks>, forwarded: ForwardedRequest) {
         match self.member.role() {
             MemberRole::Leading => self.on_forwarded(cx, None, forwarded),
-            MemberRole::Following(leader) => self.forward(cx, leader, forwarded),
-            MemberRole::Looking => {}
+            MemberRole::Following(leader) if let Some(link) = self.member.link() => {
+                self.tell_peer(cx, leader, PeerMessage::Forward(link, forwarded));
+            }
+            MemberRole::Following(_) | MemberRole::Looking => {}
         }
     }
 

@@ -1,9 +1,10 @@
 //! A ZooKeeper server's facts for display: role, lock queues, watches and sessions.
 
-use super::observer::{self, TokenSource};
+use super::observer;
 use super::path::number_of;
 use super::protocol::Zxid;
 use super::server::{Lifecycle, Server};
+use super::token_source::TokenSource;
 use super::txn::{ZnodeOwner, zxid};
 use crate::judge::{LockId, Token};
 use crate::sim::{ClockKind, Clocks, Micros, ProcId};
@@ -13,23 +14,17 @@ use crate::systems::{Fact, ON_DISK, Piece, UNNUMBERED};
 impl Server {
     /// The client whose session owns a znode.
     pub(super) fn client(&self, owner: ZnodeOwner) -> Option<ProcId> {
-        match owner {
-            ZnodeOwner::Session(session) => self.tree.session(session).map(|s| s.client),
-            ZnodeOwner::Nobody | ZnodeOwner::Container => None,
-        }
+        self.tree.session(owner.session()?).map(|session| session.client)
     }
 
     /// Whether that token is the holder's, as far as this server knows.
     pub(super) fn holds(&self, lock: LockId, token: Token, rule: TokenSource) -> bool {
         let Some(parent) = self.start.locks.get(usize::from(lock.0)) else { return false };
         let (queue, holding) = observer::queue(&self.tree, parent);
-        queue.iter().take(holding).any(|(path, node)| {
-            let session = match node.owner {
-                ZnodeOwner::Session(session) => Some(session),
-                _ => None,
-            };
-            rule.token(path, node.czxid, session) == Some(token)
-        })
+        queue
+            .iter()
+            .take(holding)
+            .any(|(path, node)| rule.token(path, node.czxid, node.owner.session()) == Some(token))
     }
 
     pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

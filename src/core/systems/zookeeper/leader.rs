@@ -1,5 +1,6 @@
 //! The ZooKeeper leader's duties: turns requests into transactions and expires sessions.
 
+use super::peer_protocol::PeerMessage;
 use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, Reply, Request, SessionId, Zxid};
 use super::server::{LeaderState, Server};
@@ -138,7 +139,7 @@ impl Server {
         reply: Reply,
     ) {
         match to {
-            Some(link) => self.reply_to_follower(cx, link, ticket, reply),
+            Some(link) => self.tell_peer(cx, link.by, PeerMessage::Reply(link, ticket, reply)),
             None => self.on_leader_reply(cx, ticket, reply),
         }
     }
@@ -150,9 +151,7 @@ impl Server {
         if let (TxnOp::Close { .. }, Some(session)) = (&txn.op, txn.session) {
             lead.sessions.remove(session);
         }
-        let due = |sync: &(Zxid, LeaderLink, u64)| sync.0 <= decided;
-        let told: Vec<(Zxid, LeaderLink, u64)> = lead.syncs.iter().copied().filter(due).collect();
-        lead.syncs.retain(|sync| !due(sync));
+        let told = Vec::from_iter(lead.syncs.extract_if(.., |sync| sync.0 <= decided));
         for (_, to, ticket) in told {
             if self.member.is_linked(to) {
                 self.say_word(cx, Some(to), ticket, Reply::Done);

@@ -23,6 +23,7 @@ mod session_tracker;
 mod settings;
 mod steps;
 mod system;
+mod token_source;
 mod tree;
 mod txn;
 mod watches;

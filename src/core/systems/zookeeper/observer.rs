@@ -7,8 +7,9 @@ use std::rc::Rc;
 
 use super::path::{Path, number_of};
 use super::protocol::{SessionId, Zxid};
+use super::token_source::TokenSource;
 use super::tree::{Tree, Znode};
-use super::txn::{Txn, TxnOp, ZnodeOwner};
+use super::txn::{Txn, TxnOp};
 use crate::judge::{self, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd};
 use crate::sim::budget::Stored;
 use crate::sim::{Cx, Micros, PagedTable, ProcId, Set, Table};
@@ -16,47 +17,6 @@ use crate::systems::{Locks, report_deletion};
 
 /// The work of listing one znode, in instructions.
 pub(super) const COPY_OF_ZNODE: u64 = 8;
-
-/// Which number of a znode is its token.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(super) enum TokenSource {
-    /// The transaction that created the znode.
-    #[default]
-    Czxid,
-    /// The znode's sequence number.
-    Sequence,
-    /// The znode's data version.
-    Version,
-    /// The owning session.
-    Session,
-    /// A value that the client later reads from the parent.
-    Later,
-}
-
-impl TokenSource {
-    /// Parses the `lock.token` setting.
-    pub fn of(word: &str) -> TokenSource {
-        match word {
-            "sequence" => TokenSource::Sequence,
-            "version" => TokenSource::Version,
-            "session" => TokenSource::Session,
-            "cversion" | "pzxid" => TokenSource::Later,
-            // No client sets a lock znode's data, so mzxid equals czxid.
-            _ => TokenSource::Czxid,
-        }
-    }
-
-    /// The token of a znode.
-    pub fn token(self, path: &Path, made: Zxid, session: Option<SessionId>) -> Option<Token> {
-        match self {
-            TokenSource::Czxid => Some(made.token()),
-            TokenSource::Sequence => number_of(path.name()).map(|number| Token(number.into())),
-            TokenSource::Version => Some(Token(0)),
-            TokenSource::Session => session.map(SessionId::token),
-            TokenSource::Later => None,
-        }
-    }
-}
 
 /// A znode in the queue of a lock.
 #[derive(Clone, Debug)]
@@ -209,10 +169,7 @@ impl QueueObserver {
                 let parent = path.parent();
                 let lock = parents.iter().position(|p| Some(p) == parent.as_ref());
                 let Some((lock, mode)) = lock.zip(mode_of(path.name())) else { return };
-                let session = match owner {
-                    ZnodeOwner::Session(session) => Some(*session),
-                    _ => None,
-                };
+                let session = owner.session();
                 let (path, client, made) = (path.clone(), txn.by, zxid);
                 let token = rule.token(&path, made, session);
                 let (number, grant) = (number_of(path.name()).map_or(0, i64::from), None);

@@ -47,18 +47,7 @@ impl Path {
     /// Appends a sequence number, padded to ten digits, or to a sign and nine.
     #[must_use]
     pub fn numbered(&self, number: i32) -> Path {
-        let mut digits = [b'0'; 11];
-        let mut rest = number.unsigned_abs();
-        for digit in digits.iter_mut().rev() {
-            *digit += (rest % 10) as u8;
-            rest /= 10;
-        }
-        let least = if number < 0 { 9 } else { 10 };
-        let used = number.unsigned_abs().checked_ilog10().unwrap_or(0) as usize + 1;
-        let shown = &digits[digits.len() - used.max(least)..];
-        let sign = if number < 0 { "-" } else { "" };
-        let shown = std::str::from_utf8(shown).unwrap_or_default();
-        Path([&*self.0, sign, shown].concat().into())
+        Path(format!("{}{number:010}", self.0).into())
     }
 }
 

@@ -24,6 +24,14 @@ pub(super) enum PeerMessage {
 }
 
 impl PeerMessage {
+    pub(super) fn name(&self) -> &'static str {
+        match self {
+            PeerMessage::Log(message) | PeerMessage::Touched(message, _) => message.name(),
+            PeerMessage::Forward(_, forwarded) => forwarded.name(),
+            PeerMessage::Reply(.., reply) => reply.name(),
+        }
+    }
+
     pub(super) fn link(&self) -> Option<LeaderLink> {
         match self {
             PeerMessage::Forward(link, _) | PeerMessage::Reply(link, ..) => Some(*link),

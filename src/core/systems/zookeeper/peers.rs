@@ -4,23 +4,15 @@
 //! separate connections.
 
 use super::peer_protocol::PeerMessage;
-use super::proposal::ForwardedRequest;
-use super::protocol::Reply;
 use super::server::Server;
 use super::txn::Txn;
 use crate::sim::{ConnId, Cx, ProcId, Table};
-use crate::systems::consensus::{LeaderLink, MemberRole, Message, Peer, QuorumPacket};
+use crate::systems::consensus::{MemberRole, Message, Peer, QuorumPacket};
 use crate::systems::{Body, Locks};
 
 impl Server {
     /// Sends a message to another server.
-    fn tell_peer(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        to: Peer,
-        name: &'static str,
-        said: PeerMessage,
-    ) {
+    pub(super) fn tell_peer(&mut self, cx: &mut Cx<'_, Locks>, to: Peer, said: PeerMessage) {
         let Some(proc) = self.start.servers.get(usize::from(to.0)).copied() else { return };
         if said.opens() {
             cx.abandon(proc);
@@ -30,7 +22,7 @@ impl Server {
         let conn = back.and_then(|_| self.opened.get(&to).copied());
         let closes = said.closes();
         let token = said.token();
-        let body = Body::new(name, 0, said).with_token(token);
+        let body = Body::new(said.name(), 0, said).with_token(token);
         match conn {
             Some(conn) => cx.send(conn, body, None),
             None => cx.ask(proc, body, None),
@@ -71,7 +63,6 @@ impl Server {
 
     /// Sends a message of the log. A follower adds its active sessions to a ping reply.
     pub(super) fn tell_log(&mut self, cx: &mut Cx<'_, Locks>, to: Peer, message: Message<Txn>) {
-        let name = message.name();
         if let Message::Linked(_, QuorumPacket::Commit(stamp)) = &message {
             self.say_decided(cx, *stamp);
         }
@@ -84,31 +75,7 @@ impl Server {
             }
             false => PeerMessage::Log(message),
         };
-        self.tell_peer(cx, to, name, said);
-    }
-
-    /// Forwards a request to the leader.
-    pub(super) fn forward(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        leader: Peer,
-        forwarded: ForwardedRequest,
-    ) {
-        if let Some(link) = self.member.link() {
-            let name = forwarded.name();
-            self.tell_peer(cx, leader, name, PeerMessage::Forward(link, forwarded));
-        }
-    }
-
-    /// A leader answers its follower.
-    pub(super) fn reply_to_follower(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        link: LeaderLink,
-        ticket: u64,
-        reply: Reply,
-    ) {
-        self.tell_peer(cx, link.by, reply.name(), PeerMessage::Reply(link, ticket, reply));
+        self.tell_peer(cx, to, said);
     }
 
     fn peer(&self, proc: ProcId) -> Option<Peer> {

@@ -3,12 +3,13 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use super::observer::{self, TokenSource};
+use super::observer;
 use super::path::Path;
 use super::peer_protocol::PeerMessage;
 use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, Packet, Request, SessionId, Zxid};
 use super::session_tracker::Tracker;
+use super::token_source::TokenSource;
 use super::tree::{Tree, ZnodeEvent};
 use super::txn::{Asker, Txn, TxnOp, zxid};
 use super::watches::Watches;

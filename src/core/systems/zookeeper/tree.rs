@@ -47,12 +47,9 @@ impl Znode {
             pzxid: self.pzxid,
             version: self.version,
             cversion: self.counter.wrapping_mul(2).wrapping_sub(children),
-            owner: match self.owner {
-                ZnodeOwner::Session(session) => Some(session),
-                // The real server stores a container marker here but hides it. Recorded in
-                // `containers`.
-                ZnodeOwner::Nobody | ZnodeOwner::Container => None,
-            },
+            // The real server stores a container marker here but hides it. Recorded in
+            // `containers`.
+            owner: self.owner.session(),
             length: self.data.len() as i32,
             children,
         }

@@ -18,6 +18,13 @@ pub enum ZnodeOwner {
     Container,
 }
 
+impl ZnodeOwner {
+    /// The session that an ephemeral znode ends with.
+    pub fn session(self) -> Option<SessionId> {
+        if let ZnodeOwner::Session(session) = self { Some(session) } else { None }
+    }
+}
+
 /// A transaction: what one entry of the log does to every server's tree.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Txn {

@@ -93,14 +93,10 @@ impl Watches {
     /// Fires the watches for a change. Returns the events in delivery order.
     pub fn fire(&mut self, happened: &ZnodeEvent) -> Vec<(ConnId, Change, Path)> {
         let mut told = Vec::new();
-        let (path, changed) = match happened {
-            ZnodeEvent::Set(path) => (path, false),
-            ZnodeEvent::Made(path) | ZnodeEvent::Gone(path) => (path, true),
-        };
-        let change = match happened {
-            ZnodeEvent::Made(_) => Change::Created,
-            ZnodeEvent::Gone(_) => Change::Deleted,
-            ZnodeEvent::Set(_) => Change::DataChanged,
+        let (path, change) = match happened {
+            ZnodeEvent::Made(path) => (path, Change::Created),
+            ZnodeEvent::Gone(path) => (path, Change::Deleted),
+            ZnodeEvent::Set(path) => (path, Change::DataChanged),
         };
         let mut tell = |conns: &Set<ConnId>, but: &Set<ConnId>, change, path: &Path| {
             let conns = conns.iter().filter(|conn| !but.contains(conn));
@@ -114,7 +110,7 @@ impl Watches {
             let conns = trigger(&mut self.children, path, change);
             tell(&conns, &first, change, path);
         }
-        if let Some(parent) = path.parent().filter(|_| changed) {
+        if let Some(parent) = path.parent().filter(|_| change != Change::DataChanged) {
             let conns = trigger(&mut self.children, &parent, Change::ChildrenChanged);
             tell(&conns, &nobody, Change::ChildrenChanged, &parent);
         }

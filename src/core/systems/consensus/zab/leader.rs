@@ -139,7 +139,8 @@ impl Leading {
     ) -> Transition {
         let from = link.by;
         if let QuorumPacket::FollowerInfo(accepted) = packet {
-            return self.inform(turn, link, accepted);
+            self.inform(turn, link, accepted);
+            return Transition::Stay;
         }
         let Some(learner) = self.learners.get_mut(&from).filter(|l| l.link == link) else {
             turn.reset(from, link, &packet);
@@ -170,12 +171,7 @@ impl Leading {
     }
 
     /// A server wants to follow (`Leader.getEpochToPropose`).
-    fn inform<C: Clone>(
-        &mut self,
-        turn: &mut StepContext<C>,
-        link: LeaderLink,
-        accepted: u32,
-    ) -> Transition {
+    fn inform<C: Clone>(&mut self, turn: &mut StepContext<C>, link: LeaderLink, accepted: u32) {
         self.progress.forget(link.by);
         let (learning, last, heard) = (LearnerPhase::Informed, Stamp::default(), turn.now);
         self.learners.insert(link.by, Learner { link, learning, last, heard });
@@ -191,7 +187,6 @@ impl Leading {
         if self.stage > LeaderPhase::Discovering {
             self.each(turn, LearnerPhase::Informed, LearnerPhase::Told, QuorumPacket::LeaderInfo);
         }
-        Transition::Stay
     }
 
     fn enter<C>(&mut self, turn: &StepContext<C>, stage: LeaderPhase) {

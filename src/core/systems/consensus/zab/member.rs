@@ -118,13 +118,13 @@ impl<C: Clone> Member<C> {
         place.and_then(|place| self.own.log.get(place)).is_some_and(|e| e.stamp == stamp)
     }
 
+    fn leading(&self) -> Option<&Leading> {
+        if let RoleState::Leading(leading) = &self.part { Some(leading) } else { None }
+    }
+
     /// This leader's active followers, excluding itself. Empty on other servers.
     pub fn followers(&self) -> impl Iterator<Item = Peer> {
-        let leading = match &self.part {
-            RoleState::Leading(leading) => Some(leading),
-            _ => None,
-        };
-        leading.into_iter().flat_map(Leading::followers)
+        self.leading().into_iter().flat_map(Leading::followers)
     }
 
     /// Whether the server is still in an election.
@@ -134,12 +134,8 @@ impl<C: Clone> Member<C> {
 
     /// For each server by index, whether it has acknowledged this entry. Empty except on a leader.
     pub fn have(&self, stamp: Stamp) -> impl Iterator<Item = bool> {
-        let leading = match &self.part {
-            RoleState::Leading(leading) => Some(leading),
-            _ => None,
-        };
         let entries = self.own.log.up_to(stamp);
-        leading.into_iter().flat_map(move |leading| leading.have(entries))
+        self.leading().into_iter().flat_map(move |leading| leading.have(entries))
     }
 
     /// A follower's connection to its leader. `None` on other servers.

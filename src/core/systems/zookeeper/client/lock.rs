@@ -104,20 +104,27 @@ impl ZooKeeperClient {
         self.attempts.iter().find(|attempt| attempt.id == id).copied()
     }
 
+    fn set_awaits(&mut self, id: u64, awaits: bool) {
+        if let Some(attempt) = self.attempts.iter_mut().find(|attempt| attempt.id == id) {
+            attempt.awaits = awaits;
+        }
+    }
+
     fn begin(
         &mut self,
         cx: &mut ClientCx,
         LockCall { task, lock, within, .. }: LockCall,
         word: LockInstruction,
-    ) -> u64 {
+    ) -> LockAttempt {
         self.counted += 1;
         let id = self.counted;
         let limit = within.map(|_| cx.state.request());
         if let Some(number) = limit {
             self.limits.add(cx, number, within, id);
         }
-        self.attempts.push(LockAttempt { id, word, task, lock, limit, awaits: false });
-        id
+        let attempt = LockAttempt { id, word, task, lock, limit, awaits: false };
+        self.attempts.push(attempt);
+        attempt
     }
 
     /// Completes an instruction and resumes its program.
@@ -154,23 +161,18 @@ impl ZooKeeperClient {
     }
 
     /// Makes an instruction wait for its watch, unless the watch has already fired.
-    pub(super) fn await_it(&mut self, cx: &mut ClientCx, id: u64) {
-        let Some(attempt) = self.attempt(id) else { return };
+    pub(super) fn await_it(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
         let place = self.place(attempt.lock);
         if std::mem::take(&mut place.fired) {
             return self.woken(cx, attempt);
         }
-        for attempt in self.attempts.iter_mut().filter(|attempt| attempt.id == id) {
-            attempt.awaits = true;
-        }
+        self.set_awaits(attempt.id, true);
     }
 
     fn woken(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
-        for attempt in self.attempts.iter_mut().filter(|other| other.id == attempt.id) {
-            attempt.awaits = false;
-        }
+        self.set_awaits(attempt.id, false);
         match attempt.word {
-            LockInstruction::Acquire => self.list(cx, attempt.id),
+            LockInstruction::Acquire => self.list(cx, attempt),
             _ => self.finish(cx, attempt.id, Outcome::Ok),
         }
     }
@@ -261,14 +263,8 @@ impl ZooKeeperClient {
         for attempt in waiting {
             match attempt.word {
                 LockInstruction::Acquire => {
-                    for attempt in self.attempts.iter_mut().filter(|other| other.id == attempt.id) {
-                        attempt.awaits = false;
-                    }
-                    self.park(PendingRequest {
-                        attempt: attempt.id,
-                        lock: attempt.lock,
-                        aim: RequestPurpose::Create,
-                    });
+                    self.set_awaits(attempt.id, false);
+                    self.park(attempt.request(RequestPurpose::Create));
                 }
                 _ => self.lose(cx, attempt),
             }
@@ -321,7 +317,7 @@ impl ZooKeeperClient {
 
     /// Starts an instruction. If it requests the lock, records that as testimony.
     fn run(&mut self, cx: &mut ClientCx, call: LockCall, word: LockInstruction) -> Flow {
-        let id = self.begin(cx, call, word);
+        let attempt = self.begin(cx, call, word);
         let LockCall { lock, mode, within, .. } = call;
         match word {
             LockInstruction::Acquire | LockInstruction::Step(LockStep::Enter) => {
@@ -332,15 +328,15 @@ impl ZooKeeperClient {
                     place.letters = None;
                 }
                 let note = asks(lock, Ask::Acquire, true, within);
-                self.enter(cx, id, mode, note);
+                self.enter(cx, attempt, mode, note);
             }
-            LockInstruction::Step(LockStep::List) => self.list(cx, id),
-            LockInstruction::Step(LockStep::Watch) => self.watch(cx, id),
-            LockInstruction::Step(LockStep::Await) => self.await_it(cx, id),
-            LockInstruction::Renew => self.renew_it(cx, id),
-            LockInstruction::Release => self.delete(cx, id),
+            LockInstruction::Step(LockStep::List) => self.list(cx, attempt),
+            LockInstruction::Step(LockStep::Watch) => self.watch(cx, attempt),
+            LockInstruction::Step(LockStep::Await) => self.await_it(cx, attempt),
+            LockInstruction::Renew => self.renew_it(cx, attempt),
+            LockInstruction::Release => self.delete(cx, attempt, true),
         }
-        match self.ended.filter(|ended| ended.0 == id) {
+        match self.ended.filter(|ended| ended.0 == attempt.id) {
             None => self.waiting(cx, word.verb(), within),
             // The instruction finished without a request.
             Some((_, outcome)) => Flow::Done(outcome),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::lock::ZooKeeperClient;
-use super::options::{Adopting, TokenOf, Watching};
+use super::options::{Adopting, Watching};
 use super::queue_order::before;
 use super::state::{
     LockAttempt, LockInstruction, OwnZnode, PendingRequest, RequestPurpose, RetainedPlace,
@@ -13,6 +13,7 @@ use crate::sim::Outcome;
 use crate::systems::zookeeper::observer::QueueObserver;
 use crate::systems::zookeeper::path::{Path, number_of};
 use crate::systems::zookeeper::protocol::{Code, CreateMode, Reply, Request, SessionId, Stat};
+use crate::systems::zookeeper::token_source::TokenSource;
 use crate::systems::{ClientCx, asks};
 
 impl ZooKeeperClient {
@@ -50,8 +51,7 @@ impl ZooKeeperClient {
                 let path = self.parent(lock);
                 let mode = CreateMode::Persistent;
                 let request = Request::Create { path, data: "".into(), mode, stat: false };
-                let open =
-                    PendingRequest { attempt: attempt.id, lock, aim: RequestPurpose::Parent };
+                let open = attempt.request(RequestPurpose::Parent);
                 self.ask(cx, open, request, None);
             }
             (RequestPurpose::Create, _) => {
@@ -59,7 +59,7 @@ impl ZooKeeperClient {
                 self.finish(cx, attempt.id, Outcome::Refused);
             }
             (RequestPurpose::Parent, _) => {
-                self.create(cx, attempt.id, asks(lock, Ask::Acquire, false, None))
+                self.create(cx, attempt, asks(lock, Ask::Acquire, false, None))
             }
             (RequestPurpose::Find, reply) => self.looked(cx, attempt, reply),
             (RequestPurpose::Owner(path), Reply::Stat(stat)) => {
@@ -82,9 +82,7 @@ impl ZooKeeperClient {
                 self.listed(cx, attempt, names);
             }
             (RequestPurpose::List, _) => self.gone(cx, attempt),
-            (RequestPurpose::Watch | RequestPurpose::WatchAll, reply) => {
-                self.set(cx, attempt, reply)
-            }
+            (RequestPurpose::Watch, reply) => self.set(cx, attempt, reply),
             (RequestPurpose::Renew, Reply::Stat(stat)) if stat.owner == self.handle.session() => {
                 cx.note(Testimony::Answer(lock, Ask::Renew, Outcome::Ok));
                 self.finish(cx, attempt.id, Outcome::Ok);
@@ -114,14 +112,16 @@ impl ZooKeeperClient {
             return self.clean(cx, lock, path.clone());
         };
         let Some(session) = self.handle.session() else { return };
-        self.own(attempt.lock, OwnZnode { path: path.clone(), session, books, strange: false });
-        self.entered(cx, attempt);
+        let znode = OwnZnode { path: path.clone(), session, books, strange: false };
+        self.enter_with(cx, attempt, znode);
     }
 
-    fn own(&mut self, lock: LockId, znode: OwnZnode) {
-        let place = self.place(lock);
+    /// Continues with this znode as the client's own.
+    fn enter_with(&mut self, cx: &mut ClientCx, attempt: LockAttempt, znode: OwnZnode) {
+        let place = self.place(attempt.lock);
         place.unsure = false;
         place.znode = Some(znode);
+        self.entered(cx, attempt);
     }
 
     /// The znode with this client's prefix, if any.
@@ -136,19 +136,16 @@ impl ZooKeeperClient {
         let found = self.found(attempt.lock, names);
         let outcome = if found.is_some() { Outcome::Ok } else { Outcome::Refused };
         cx.note(Testimony::Answer(attempt.lock, Ask::Find, outcome));
-        let (lock, id) = (attempt.lock, attempt.id);
         match found {
             None => self.anew(cx, attempt),
             Some(path) if self.options.adopting != Adopting::OwnSession => {
                 if let Some(session) = self.handle.session() {
                     let strange = self.options.adopting == Adopting::AsAnothers;
-                    self.own(lock, OwnZnode { path, session, books: None, strange });
-                    self.entered(cx, attempt);
+                    self.enter_with(cx, attempt, OwnZnode { path, session, books: None, strange });
                 }
             }
             Some(path) => {
-                let open =
-                    PendingRequest { attempt: id, lock, aim: RequestPurpose::Owner(path.clone()) };
+                let open = attempt.request(RequestPurpose::Owner(path.clone()));
                 self.ask(cx, open, Request::Exists { path, watch: false }, None);
             }
         }
@@ -157,7 +154,7 @@ impl ZooKeeperClient {
     /// Retries the create, because the unanswered one left no znode.
     fn anew(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
         self.place(attempt.lock).unsure = false;
-        self.create(cx, attempt.id, asks(attempt.lock, Ask::Acquire, false, None));
+        self.create(cx, attempt, asks(attempt.lock, Ask::Acquire, false, None));
     }
 
     /// Adopts a found znode if the current session owns it. A znode of an ended session is about to
@@ -165,11 +162,8 @@ impl ZooKeeperClient {
     fn adopt(&mut self, cx: &mut ClientCx, attempt: LockAttempt, path: Path, books: Stat) {
         match self.handle.session() {
             Some(session) if books.owner == Some(session) => {
-                self.own(
-                    attempt.lock,
-                    OwnZnode { path, session, books: Some(books), strange: false },
-                );
-                self.entered(cx, attempt);
+                let znode = OwnZnode { path, session, books: Some(books), strange: false };
+                self.enter_with(cx, attempt, znode);
             }
             _ => {
                 self.clean(cx, attempt.lock, path);
@@ -191,7 +185,7 @@ impl ZooKeeperClient {
         }
         cx.note(Testimony::Answer(lock, Ask::List, Outcome::Refused));
         match attempt.word {
-            LockInstruction::Acquire => self.watch(cx, attempt.id),
+            LockInstruction::Acquire => self.watch(cx, attempt),
             _ => self.finish(cx, attempt.id, Outcome::Refused),
         }
     }
@@ -242,8 +236,8 @@ impl ZooKeeperClient {
         }
         cx.note(Testimony::Answer(lock, self.watching(lock).asked(), outcome));
         match (attempt.word, set) {
-            (LockInstruction::Acquire, true) => self.await_it(cx, attempt.id),
-            (LockInstruction::Acquire, false) => self.list(cx, attempt.id),
+            (LockInstruction::Acquire, true) => self.await_it(cx, attempt),
+            (LockInstruction::Acquire, false) => self.list(cx, attempt),
             _ => self.finish(cx, attempt.id, outcome),
         }
     }
@@ -255,11 +249,10 @@ impl ZooKeeperClient {
         let place = self.place(lock);
         let (mode, parent) = (place.mode, place.parent);
         let Some(znode) = place.znode.clone() else { return self.gone(cx, attempt) };
-        let own = matches!(rule, TokenOf::Czxid | TokenOf::Version | TokenOf::Mzxid);
-        if own && znode.books.is_none() {
+        if rule.needs_stat() && znode.books.is_none() {
             let request = Request::Exists { path: znode.path, watch: false };
             let note = asks(lock, Ask::Token, true, None);
-            let open = PendingRequest { attempt: attempt.id, lock, aim: RequestPurpose::Books };
+            let open = attempt.request(RequestPurpose::Books);
             return self.ask(cx, open, request, note);
         }
         if !cx.waits(attempt.task) {
@@ -294,19 +287,19 @@ impl ZooKeeperClient {
 
 /// The token that the client sends to the resource.
 fn shown(
-    rule: TokenOf,
+    rule: TokenSource,
     znode: &OwnZnode,
     parent: Option<Stat>,
     session: Option<SessionId>,
 ) -> Option<Token> {
     let count = |number: i32| Token(number.into());
     Some(match rule {
-        TokenOf::Czxid => znode.books?.czxid.token(),
-        TokenOf::Mzxid => znode.books?.mzxid.token(),
-        TokenOf::Version => count(znode.books?.version),
-        TokenOf::Sequence => count(number_of(znode.path.name())?),
-        TokenOf::Cversion => count(parent?.cversion),
-        TokenOf::Pzxid => parent?.pzxid.token(),
-        TokenOf::Session => session?.token(),
+        TokenSource::Czxid => znode.books?.czxid.token(),
+        TokenSource::Mzxid => znode.books?.mzxid.token(),
+        TokenSource::Version => count(znode.books?.version),
+        TokenSource::Sequence => count(number_of(znode.path.name())?),
+        TokenSource::Cversion => count(parent?.cversion),
+        TokenSource::Pzxid => parent?.pzxid.token(),
+        TokenSource::Session => session?.token(),
     })
 }

@@ -1,13 +1,14 @@
 //! The steps of the lock recipe and the request that each one sends.
 
 use super::lock::ZooKeeperClient;
-use super::options::{Naming, TokenOf, Watching};
+use super::options::{Naming, Watching};
 use super::queue_order::stem;
 use super::state::{LockAttempt, LockInstruction, PendingRequest, RequestPurpose, RetainedPlace};
 use crate::judge::{Ask, LockId, Mode, Testimony};
 use crate::sim::{Cx, Outcome, Purpose};
 use crate::systems::zookeeper::path::Path;
 use crate::systems::zookeeper::protocol::{CreateMode, Request};
+use crate::systems::zookeeper::token_source::TokenSource;
 use crate::systems::{ClientCx, Locks, asks};
 
 impl ZooKeeperClient {
@@ -15,11 +16,10 @@ impl ZooKeeperClient {
     pub(super) fn enter(
         &mut self,
         cx: &mut ClientCx,
-        id: u64,
+        attempt: LockAttempt,
         mode: Mode,
         note: Option<Testimony>,
     ) {
-        let Some(attempt) = self.attempt(id) else { return };
         self.change_mode(cx, attempt.lock, mode);
         let session = self.handle.session();
         let is_second_mutex = self.options.counts_holds
@@ -36,7 +36,7 @@ impl ZooKeeperClient {
             }
             return self.entered(cx, attempt);
         }
-        self.create(cx, id, note);
+        self.create(cx, attempt, note);
     }
 
     /// Switches the lock mode and retains the current znode. The client then creates another znode,
@@ -60,8 +60,12 @@ impl ZooKeeperClient {
 
     /// Creates a znode at the end of the queue. After a lost reply, a client that can recognise its
     /// znode searches first (ZOOKEEPER-1262).
-    pub(super) fn create(&mut self, cx: &mut ClientCx, id: u64, note: Option<Testimony>) {
-        let Some(attempt) = self.attempt(id) else { return };
+    pub(super) fn create(
+        &mut self,
+        cx: &mut ClientCx,
+        attempt: LockAttempt,
+        note: Option<Testimony>,
+    ) {
         let (parent, naming) = (self.parent(attempt.lock), self.options.naming);
         if self.place(attempt.lock).unsure && naming != Naming::Plain {
             if let Some(note) =
@@ -69,18 +73,14 @@ impl ZooKeeperClient {
             {
                 cx.note(note);
             }
-            return self.find(cx, id, RequestPurpose::Find);
+            return self.find(cx, attempt);
         }
         if naming == Naming::Session && self.handle.session().is_none() {
             // The name needs a session id.
             if let Some(note) = note {
                 cx.note(note);
             }
-            return self.park(PendingRequest {
-                attempt: id,
-                lock: attempt.lock,
-                aim: RequestPurpose::Create,
-            });
+            return self.park(attempt.request(RequestPurpose::Create));
         }
         let kept = self.place(attempt.lock).letters.take();
         let first = kept.unwrap_or_else(|| self.first_part(cx));
@@ -90,11 +90,10 @@ impl ZooKeeperClient {
         place.stem = parent.child(&name);
         (place.before, place.watching, place.fired) = (None, None, false);
         let path = place.stem.clone();
-        // Request the stat if the token comes from it.
-        let stat = matches!(self.options.token, TokenOf::Czxid | TokenOf::Version | TokenOf::Mzxid);
+        let stat = self.options.token.needs_stat();
         let mode = CreateMode::EphemeralSequential;
         let request = Request::Create { path, data: "".into(), mode, stat };
-        let open = PendingRequest { attempt: id, lock: attempt.lock, aim: RequestPurpose::Create };
+        let open = attempt.request(RequestPurpose::Create);
         self.ask(cx, open, request, note);
     }
 
@@ -119,18 +118,17 @@ impl ZooKeeperClient {
         format!("{guid:04x}-")
     }
 
-    fn find(&mut self, cx: &mut ClientCx, id: u64, aim: RequestPurpose) {
-        let Some(attempt) = self.attempt(id) else { return };
+    fn find(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
         let lock = attempt.lock;
         let request = Request::GetChildren { path: self.parent(lock), watch: false, stat: false };
         let note = asks(lock, Ask::Find, true, None);
-        self.ask(cx, PendingRequest { attempt: id, lock, aim }, request, note);
+        self.ask(cx, attempt.request(RequestPurpose::Find), request, note);
     }
 
     /// Continues once the client's znode is in the queue.
     pub(super) fn entered(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
         match attempt.word {
-            LockInstruction::Acquire => self.list(cx, attempt.id),
+            LockInstruction::Acquire => self.list(cx, attempt),
             _ => {
                 cx.note(Testimony::Answer(attempt.lock, Ask::Enter, Outcome::Ok));
                 self.finish(cx, attempt.id, Outcome::Ok);
@@ -139,23 +137,17 @@ impl ZooKeeperClient {
     }
 
     /// Lists the queue without a watch. A watch here would wake the client on every change.
-    pub(super) fn list(&mut self, cx: &mut ClientCx, id: u64) {
-        let Some(attempt) = self.attempt(id) else { return };
+    pub(super) fn list(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
         let (lock, session) = (attempt.lock, self.handle.session());
         let place = self.place(lock);
         if place.znode.as_ref().is_none_or(|znode| Some(znode.session) != session) {
             place.znode = None;
             return self.gone(cx, attempt);
         }
-        let stat = matches!(self.options.token, TokenOf::Cversion | TokenOf::Pzxid);
+        let stat = matches!(self.options.token, TokenSource::Cversion | TokenSource::Pzxid);
         let request = Request::GetChildren { path: self.parent(lock), watch: false, stat };
         let note = asks(lock, Ask::List, true, None);
-        self.ask(
-            cx,
-            PendingRequest { attempt: id, lock, aim: RequestPurpose::List },
-            request,
-            note,
-        );
+        self.ask(cx, attempt.request(RequestPurpose::List), request, note);
     }
 
     /// Handles the loss of the client's znode. `acquire` creates another, and a single step reports
@@ -166,51 +158,41 @@ impl ZooKeeperClient {
                 // Start over with a new prefix, as Curator's `LockInternals` does.
                 self.place(attempt.lock).letters = None;
                 let note = asks(attempt.lock, Ask::Acquire, false, None);
-                self.create(cx, attempt.id, note);
+                self.create(cx, attempt, note);
             }
             _ => self.lose(cx, attempt),
         }
     }
 
     /// Sets a watch to learn when the blocking znode is gone.
-    pub(super) fn watch(&mut self, cx: &mut ClientCx, id: u64) {
-        let Some(attempt) = self.attempt(id) else { return };
+    pub(super) fn watch(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
         let (lock, parent) = (attempt.lock, self.parent(attempt.lock));
         let Some(path) = self.watched(lock) else { return };
-        let (aim, request) = match self.watching(lock) {
-            Watching::Parent => {
-                let request = Request::GetChildren { path: parent, watch: true, stat: false };
-                (RequestPurpose::WatchAll, request)
-            }
-            _ => (RequestPurpose::Watch, Request::Exists { path, watch: true }),
+        let request = match self.watching(lock) {
+            Watching::Parent => Request::GetChildren { path: parent, watch: true, stat: false },
+            _ => Request::Exists { path, watch: true },
         };
         let note = asks(lock, self.watching(lock).asked(), true, None);
-        self.ask(cx, PendingRequest { attempt: id, lock, aim }, request, note);
+        self.ask(cx, attempt.request(RequestPurpose::Watch), request, note);
     }
 
     /// Checks that the client's znode still exists.
-    pub(super) fn renew_it(&mut self, cx: &mut ClientCx, id: u64) {
-        let Some(attempt) = self.attempt(id) else { return };
+    pub(super) fn renew_it(&mut self, cx: &mut ClientCx, attempt: LockAttempt) {
         let Some(path) = self.place(attempt.lock).znode.as_ref().map(|z| z.path.clone()) else {
             return;
         };
-        let (lock, note) = (attempt.lock, asks(attempt.lock, Ask::Renew, true, None));
-        let open = PendingRequest { attempt: id, lock, aim: RequestPurpose::Renew };
+        let note = asks(attempt.lock, Ask::Renew, true, None);
+        let open = attempt.request(RequestPurpose::Renew);
         self.ask(cx, open, Request::Exists { path, watch: false }, note);
     }
 
     /// Deletes the client's znode to leave the queue.
-    pub(super) fn delete(&mut self, cx: &mut ClientCx, id: u64) {
-        let Some(attempt) = self.attempt(id) else { return };
-        self.delete_again(cx, attempt, true);
-    }
-
-    pub(super) fn delete_again(&mut self, cx: &mut ClientCx, attempt: LockAttempt, first: bool) {
+    pub(super) fn delete(&mut self, cx: &mut ClientCx, attempt: LockAttempt, first: bool) {
         let Some(path) = self.place(attempt.lock).znode.as_ref().map(|z| z.path.clone()) else {
             return self.released(cx, attempt, Outcome::Refused);
         };
-        let (lock, note) = (attempt.lock, asks(attempt.lock, Ask::Release, first, None));
-        let open = PendingRequest { attempt: attempt.id, lock, aim: RequestPurpose::Delete };
+        let note = asks(attempt.lock, Ask::Release, first, None);
+        let open = attempt.request(RequestPurpose::Delete);
         self.ask(cx, open, Request::Delete { path, version: None }, note);
     }
 
@@ -221,7 +203,7 @@ impl ZooKeeperClient {
         // One release covers all the client's znodes for this lock, newest first.
         if let Some(kept) = place.kept.pop() {
             (place.mode, place.znode) = (kept.mode, Some(kept.znode));
-            return self.delete_again(cx, attempt, false);
+            return self.delete(cx, attempt, false);
         }
         self.tidy(cx, attempt.lock);
         cx.note(Testimony::Answer(attempt.lock, Ask::Release, outcome));
@@ -237,12 +219,8 @@ impl ZooKeeperClient {
     pub(super) fn tidy(&mut self, cx: &mut ClientCx, lock: LockId) {
         if self.options.deletes_parent {
             let request = Request::Delete { path: self.parent(lock), version: None };
-            self.ask(
-                cx,
-                PendingRequest { attempt: 0, lock, aim: RequestPurpose::Tidy },
-                request,
-                None,
-            );
+            let open = PendingRequest { attempt: 0, lock, aim: RequestPurpose::Tidy };
+            self.ask(cx, open, request, None);
         }
     }
 }

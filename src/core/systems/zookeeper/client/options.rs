@@ -3,6 +3,7 @@
 use crate::judge::Ask;
 use crate::sim::Micros;
 use crate::systems::Settings;
+use crate::systems::zookeeper::token_source::TokenSource;
 
 /// The znode that a waiter watches.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -74,26 +75,6 @@ pub(super) enum Doubting {
     Never,
 }
 
-/// The value that a client sends to the resource as its token.
-#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub(super) enum TokenOf {
-    /// The transaction that created the znode.
-    #[default]
-    Czxid,
-    /// The znode's sequence number.
-    Sequence,
-    /// The znode's data version.
-    Version,
-    /// The transaction that last set the znode's data.
-    Mzxid,
-    /// The number of changes to the parent's children.
-    Cversion,
-    /// The transaction that last changed the parent's children.
-    Pzxid,
-    /// The session.
-    Session,
-}
-
 /// All client options.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct ClientOptions {
@@ -101,7 +82,7 @@ pub(super) struct ClientOptions {
     pub(super) naming: Naming,
     pub(super) sorting: Sorting,
     pub(super) doubting: Doubting,
-    pub(super) token: TokenOf,
+    pub(super) token: TokenSource,
     /// A release also deletes the parent if it is empty.
     pub(super) deletes_parent: bool,
     pub(super) adopting: Adopting,
@@ -147,15 +128,7 @@ impl ClientOptions {
                 "ignore" => Doubting::Never,
                 _ => Doubting::Disconnected,
             },
-            token: match word("lock.token") {
-                "sequence" => TokenOf::Sequence,
-                "version" => TokenOf::Version,
-                "mzxid" => TokenOf::Mzxid,
-                "cversion" => TokenOf::Cversion,
-                "pzxid" => TokenOf::Pzxid,
-                "session" => TokenOf::Session,
-                _ => TokenOf::Czxid,
-            },
+            token: TokenSource::of(word("lock.token")),
             deletes_parent: word("lock.parent") == "delete",
             adopting: match word("lock.adopt") {
                 "any" => Adopting::Any,

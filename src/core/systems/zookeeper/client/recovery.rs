@@ -59,8 +59,8 @@ impl ZooKeeperClient {
 
     /// Retries a pending request after a reconnect.
     pub(super) fn resume(&mut self, cx: &mut ClientCx, open: PendingRequest) {
-        let (lock, id) = (open.lock, open.attempt);
-        match (open.aim, self.attempt(id)) {
+        let lock = open.lock;
+        match (open.aim, self.attempt(open.attempt)) {
             (RequestPurpose::Clean(path), _) => self.clean(cx, lock, path),
             (RequestPurpose::FindToClean, _) => {
                 let path = self.parent(lock);
@@ -74,12 +74,12 @@ impl ZooKeeperClient {
                 | RequestPurpose::Parent
                 | RequestPurpose::Find
                 | RequestPurpose::Owner(_),
-                Some(_),
+                Some(attempt),
             ) => {
-                self.create(cx, id, asks(lock, Ask::Acquire, false, None));
+                self.create(cx, attempt, asks(lock, Ask::Acquire, false, None));
             }
-            (RequestPurpose::Delete, Some(attempt)) => self.delete_again(cx, attempt, false),
-            _ => self.list(cx, id),
+            (RequestPurpose::Delete, Some(attempt)) => self.delete(cx, attempt, false),
+            (_, Some(attempt)) => self.list(cx, attempt),
         }
     }
 }

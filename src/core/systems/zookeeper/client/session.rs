@@ -302,21 +302,18 @@ impl Handle {
 
     /// Registers a watch when its reply arrives. Only `exists` sets a watch on a missing znode.
     fn watched(&mut self, request: &Request, reply: &Reply) {
-        let kind = match (request, reply) {
-            (Request::Exists { watch: true, .. }, Reply::Error(Code::NoNode)) => Watch::Exist,
-            (_, Reply::Error(_)) => return,
-            (Request::Exists { watch: true, .. } | Request::GetData { watch: true, .. }, _) => {
-                Watch::Data
+        let (path, kind) = match (request, reply) {
+            (Request::Exists { path, watch: true }, Reply::Error(Code::NoNode)) => {
+                (path, Watch::Exist)
             }
-            (Request::GetChildren { watch: true, .. }, _) => Watch::Child,
+            (_, Reply::Error(_)) => return,
+            (Request::Exists { path, watch: true } | Request::GetData { path, watch: true }, _) => {
+                (path, Watch::Data)
+            }
+            (Request::GetChildren { path, watch: true, .. }, _) => (path, Watch::Child),
             _ => return,
         };
-        if let Request::Exists { path, .. }
-        | Request::GetData { path, .. }
-        | Request::GetChildren { path, .. } = request
-        {
-            self.watches.insert((path.clone(), kind));
-        }
+        self.watches.insert((path.clone(), kind));
     }
 
     /// Removes the fired watches: a watch fires only once.

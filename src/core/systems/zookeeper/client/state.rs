@@ -40,6 +40,13 @@ pub(super) struct LockAttempt {
     pub(super) awaits: bool,
 }
 
+impl LockAttempt {
+    /// A request that this instruction waits for.
+    pub(super) fn request(self, aim: RequestPurpose) -> PendingRequest {
+        PendingRequest { attempt: self.id, lock: self.lock, aim }
+    }
+}
+
 /// The purpose of a request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum RequestPurpose {
@@ -55,8 +62,6 @@ pub(super) enum RequestPurpose {
     Books,
     List,
     Watch,
-    /// Watch the parent.
-    WatchAll,
     Renew,
     Delete,
     /// Delete an abandoned znode in the background.
