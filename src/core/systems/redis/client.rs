@@ -242,10 +242,8 @@ impl RedisClient {
                 return self.holds(cx, open, Some(token));
             }
         };
-        let ask = if step == CallPurpose::Count { Ask::Token } else { Ask::Renew };
-        let note = (step == CallPurpose::Count)
-            .then(|| asks(open.lock, ask, true, Some(self.options.timeout)))
-            .flatten();
+        let note = asks(open.lock, Ask::Token, true, Some(self.options.timeout));
+        let note = note.filter(|_| step == CallPurpose::Count);
         self.send(cx, command, PendingCall { step, ..open }, note);
     }
 
@@ -439,20 +437,11 @@ impl RedisClient {
                 cx.note(Testimony::Answer(open.lock, Ask::Release, outcome));
                 return;
             }
+            CallPurpose::Extend => return cx.answer(open.task, open.lock, Ask::Renew, outcome),
+            CallPurpose::Release => return cx.answer(open.task, open.lock, Ask::Release, outcome),
+            CallPurpose::Look => return cx.answer(open.task, open.lock, Ask::Holder, outcome),
+            CallPurpose::Count => _ = cx.note(Testimony::Answer(open.lock, Ask::Token, outcome)),
             _ => {}
-        }
-        let ask = match open.step {
-            CallPurpose::Extend => Ask::Renew,
-            CallPurpose::Release => Ask::Release,
-            CallPurpose::Look => Ask::Holder,
-            _ => Ask::Acquire,
-        };
-
-        if ask != Ask::Acquire {
-            return cx.answer(open.task, open.lock, ask, outcome);
-        }
-        if open.step == CallPurpose::Count {
-            cx.note(Testimony::Answer(open.lock, Ask::Token, outcome));
         }
         if self.options.cleans && open.step == CallPurpose::Wait {
             self.give_back(cx, open);

@@ -31,10 +31,7 @@ pub(super) type CommandResult = Result<Reply, Refusal>;
 impl Engine<'_> {
     /// Executes a command on keys. Returns `None` for other commands.
     pub fn run(&mut self, command: &Command) -> Option<Reply> {
-        Some(match self.answer(command)? {
-            Ok(reply) => reply,
-            Err(refusal) => Reply::Error(refusal),
-        })
+        Some(self.answer(command)?.unwrap_or_else(Reply::Error))
     }
 
     fn answer(&mut self, command: &Command) -> Option<CommandResult> {

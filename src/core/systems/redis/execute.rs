@@ -78,7 +78,7 @@ impl Server {
             Command::Eval(script, call) | Command::EvalSha(Some(script), call) => {
                 self.scripts[place_of(*script)] = true;
                 let mut engine = self.engine(Server::now(cx));
-                let reply = script.run(&mut engine, call);
+                let reply = script.run(&mut engine, call).unwrap_or_else(Reply::Error);
                 all.append(&mut engine.changes);
                 reply
             }

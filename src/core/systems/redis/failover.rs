@@ -41,7 +41,7 @@ impl Server {
             AdminCommand::Evict(lock) => {
                 let wall = clocks.get(ClockKind::Wall).read(now).0.div_euclid(1_000);
                 let key = LockKeys::lock(*lock);
-                self.is_master() && !self.is_out() && self.keys.live(&key, wall).is_some()
+                self.is_master() && !self.is_out && self.keys.live(&key, wall).is_some()
             }
         }
     }
@@ -76,7 +76,7 @@ impl Server {
         self.lead(cx);
         self.witness.leads(cx, &self.keys, Server::now(cx));
         for other in self.others(cx.me()) {
-            self.tell_whom_to_follow(cx, other, None);
+            cx.ask(other, ReplicationMessage::Follow(number).body(), None);
         }
         for client in (0..self.group.clients).map(ProcId) {
             let news = Packet::Moved(number);
@@ -84,21 +84,11 @@ impl Server {
         }
     }
 
-    fn tell_whom_to_follow(&mut self, cx: &mut Cx<'_, Locks>, other: ProcId, on: Option<ConnId>) {
-        let word = ReplicationMessage::Follow(self.group.number);
-        let body = Body::new(word.name(), 0, word);
-        match on {
-            Some(conn) => cx.send(conn, body, None),
-            None => cx.ask(other, body, None),
-        };
-    }
-
     /// Announces a restart to the other servers. This server's own master learns of it anyway.
     pub(super) fn say_hello(&mut self, cx: &mut Cx<'_, Locks>) {
         for other in self.others(cx.me()) {
             if self.start.master != Some(other) {
-                let word = ReplicationMessage::Hello(self.group.number);
-                cx.ask(other, Body::new(word.name(), 0, word), None);
+                cx.ask(other, ReplicationMessage::Hello(self.group.number).body(), None);
             }
         }
     }
@@ -117,7 +107,7 @@ impl Server {
                 self.follow(cx, from);
             }
             ReplicationMessage::Hello(number) if self.is_master() && *number < own => {
-                self.tell_whom_to_follow(cx, from, Some(conn));
+                cx.send(conn, ReplicationMessage::Follow(own).body(), None);
             }
             // The master restarted and has not been replaced.
             ReplicationMessage::Hello(_) if self.upstream.is_some_and(|u| u.master == from) => {
@@ -150,11 +140,7 @@ impl Server {
         let ready = |l: &&ReplicaLink| Some(l.peer) == self.handing_to && l.acked >= offset;
         let Some(link) = self.replicas.iter().find(ready).copied() else { return };
         self.handing_to = None;
-        cx.send(
-            link.conn,
-            Body::new(ReplicationMessage::Promote.name(), 0, ReplicationMessage::Promote),
-            None,
-        );
+        cx.send(link.conn, ReplicationMessage::Promote.body(), None);
         self.follow(cx, link.peer);
         self.resume(cx);
     }

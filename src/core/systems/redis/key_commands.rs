@@ -139,13 +139,8 @@ impl CommandParser<'_> {
     }
 
     fn set_many(&self) -> Parsed {
-        if self.args.len() % 2 == 1 {
-            return wrong(Refusal::Arguments);
-        }
-        let pairs = self.args.chunks(2).filter_map(|pair| match pair {
-            [key, value] => Some((key.clone(), value.clone())),
-            _ => None,
-        });
+        let (pairs, []) = self.args.as_chunks() else { return wrong(Refusal::Arguments) };
+        let pairs = pairs.iter().map(|[key, value]| (key.clone(), value.clone()));
         let only = if self.name == "MSETNX" { SetCondition::Absent } else { SetCondition::Always };
         Ok(Command::SetMany(pairs.collect(), only))
     }

@@ -265,13 +265,9 @@ impl RedisObserver {
     }
 
     /// The grant and expiry of a value that has a majority.
-    pub(super) fn seated(
-        &mut self,
-        lock: LockId,
-        value: &Text,
-    ) -> Option<(Grant, Text, Option<Micros>)> {
+    pub(super) fn seated(&mut self, lock: LockId, value: &Text) -> Option<(Grant, Option<Micros>)> {
         let seated = self.of(lock).seated.as_ref().filter(|s| s.value == *value)?;
-        Some((seated.grant, seated.value.clone(), seated.ends))
+        Some((seated.grant, seated.ends))
     }
 }
 

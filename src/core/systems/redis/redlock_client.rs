@@ -78,11 +78,10 @@ impl RedlockClient {
             RoundPurpose::Settle => {
                 Command::Expire { key, life: Lifetime::For(ms), only: Bounds::default() }
             }
-            RoundPurpose::Extend if self.options.extending != Extending::Compare => {
-                Command::Eval(Script::Refresh, call(vec![value, Text::Number(ms)]))
-            }
             RoundPurpose::Extend => {
-                Command::Eval(Script::Extend, call(vec![value, Text::Number(ms)]))
+                let compares = self.options.extending == Extending::Compare;
+                let script = if compares { Script::Extend } else { Script::Refresh };
+                Command::Eval(script, call(vec![value, Text::Number(ms)]))
             }
             RoundPurpose::Release | RoundPurpose::Clean => {
                 Command::Eval(Script::Release, call(vec![value]))

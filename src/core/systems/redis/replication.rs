@@ -51,11 +51,7 @@ impl Server {
     pub(super) fn ask_for_everything(&mut self, cx: &mut Cx<'_, Locks>) {
         if let Some(upstream) = self.upstream {
             cx.abandon(upstream.master);
-            cx.ask(
-                upstream.master,
-                Body::new(ReplicationMessage::Sync.name(), 0, ReplicationMessage::Sync),
-                None,
-            );
+            cx.ask(upstream.master, ReplicationMessage::Sync.body(), None);
         }
     }
 
@@ -83,7 +79,7 @@ impl Server {
     pub(super) fn acknowledge(&mut self, cx: &mut Cx<'_, Locks>) {
         if let Some(conn) = self.upstream.and_then(|u| u.conn) {
             let ack = ReplicationMessage::Ack(self.offset, self.files.synced);
-            cx.send(conn, Body::new(ack.name(), 0, ack), None);
+            cx.send(conn, ack.body(), None);
         }
     }
 
@@ -92,8 +88,7 @@ impl Server {
         if std::mem::take(&mut self.asks_for_acks) && !self.replicas.is_empty() {
             self.offset += 1;
             for link in &self.replicas {
-                let ask = ReplicationMessage::GetAck(self.offset);
-                cx.send(link.conn, Body::new(ask.name(), 0, ask), None);
+                cx.send(link.conn, ReplicationMessage::GetAck(self.offset).body(), None);
             }
         }
     }
@@ -108,7 +103,7 @@ impl Server {
         }
         for link in &self.replicas {
             let change = ReplicationMessage::Change(batch.clone(), self.offset);
-            cx.send(link.conn, Body::new(change.name(), 0, change), None);
+            cx.send(link.conn, change.body(), None);
         }
         self.plan_save(cx);
     }
@@ -122,6 +117,7 @@ impl Server {
         stream: &ReplicationMessage,
     ) {
         let is_master = self.upstream.is_some_and(|u| u.master == from);
+        let is_current = self.upstream.and_then(|u| u.conn) == Some(conn);
         match stream {
             ReplicationMessage::Sync => {
                 self.replicas.retain(|l| l.peer != from);
@@ -129,7 +125,7 @@ impl Server {
                     ReplicaLink { conn, peer: from, online: false, acked: 0, durable: 0, heard: 0 };
                 self.replicas.push(link);
                 let all = ReplicationMessage::Snapshot(self.keys.clone().into(), self.offset);
-                cx.send(conn, Body::new(all.name(), 0, all), None);
+                cx.send(conn, all.body(), None);
             }
             ReplicationMessage::Snapshot(keys, offset) if is_master => {
                 self.upstream = Some(Upstream { master: from, conn: Some(conn) });
@@ -142,19 +138,16 @@ impl Server {
                 self.acknowledge(cx);
             }
             // Ignore changes from an earlier master.
-            ReplicationMessage::Change(batch, offset)
-                if self.upstream.and_then(|u| u.conn) == Some(conn) =>
-            {
+            ReplicationMessage::Change(batch, offset) if is_current => {
                 apply(&mut self.keys, batch);
                 self.offset = *offset;
                 for (key, _) in batch.iter() {
-                    self.touched(key);
+                    let gone = self.keys.raw(key).is_none();
+                    self.sessions.iter_mut().for_each(|session| session.touched(key, gone));
                 }
                 self.spread(cx, batch.clone());
             }
-            ReplicationMessage::GetAck(offset)
-                if self.upstream.and_then(|u| u.conn) == Some(conn) =>
-            {
+            ReplicationMessage::GetAck(offset) if is_current => {
                 // The replica replies before it adds the request to its offset.
                 self.acknowledge(cx);
                 self.offset = *offset;
@@ -168,19 +161,12 @@ impl Server {
                 self.end_satisfied_waits(cx);
                 self.go_on_handing_over(cx);
             }
-            ReplicationMessage::Promote if is_master => {
-                self.lead(cx);
-            }
+            ReplicationMessage::Promote if is_master => self.lead(cx),
             ReplicationMessage::Follow(_) | ReplicationMessage::Hello(_) => {
                 self.heard_of_masters(cx, (from, conn), stream);
             }
             _ => {}
         }
-    }
-
-    fn touched(&mut self, key: &Text) {
-        let gone = self.keys.raw(key).is_none();
-        self.sessions.iter_mut().for_each(|session| session.touched(key, gone));
     }
 
     /// `ROLE`: the server's role, plus a master's replicas or a replica's link state.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::keyspace::Keyspace;
 use super::persistence::Batch;
 use crate::sim::{ConnId, ProcId};
+use crate::systems::Body;
 
 /// A message between a master and a replica.
 #[derive(Clone, Debug)]
@@ -30,9 +31,9 @@ pub enum ReplicationMessage {
 }
 
 impl ReplicationMessage {
-    /// The message name.
-    pub const fn name(&self) -> &'static str {
-        match self {
+    /// The message as it travels.
+    pub fn body(self) -> Body {
+        let name = match self {
             ReplicationMessage::Sync => "PSYNC",
             ReplicationMessage::Snapshot(..) => "snapshot",
             ReplicationMessage::Change(..) => "stream",
@@ -41,7 +42,8 @@ impl ReplicationMessage {
             ReplicationMessage::Promote => "be the master",
             ReplicationMessage::Follow(_) => "REPLICAOF",
             ReplicationMessage::Hello(_) => "greeting",
-        }
+        };
+        Body::new(name, 0, self)
     }
 }
 

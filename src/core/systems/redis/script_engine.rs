@@ -1,6 +1,6 @@
 //! Runs the scripts of the lock libraries, which Rust code stands for. A program's own script is [Lua](super::lua).
 
-use super::commands::Engine;
+use super::commands::{CommandResult, Engine};
 use super::keyspace::{KeyEvent, KeyValue};
 use super::protocol::{Lifetime, Refusal, Reply, ScriptCall, SetCommand, SetCondition, SetReply};
 use super::scripts::Script;
@@ -8,14 +8,7 @@ use super::string::Text;
 
 impl Script {
     /// Runs the script atomically. A failure does not roll back earlier writes.
-    pub(super) fn run(self, engine: &mut Engine<'_>, call: &ScriptCall) -> Reply {
-        match self.result(engine, call) {
-            Ok(reply) => reply,
-            Err(refusal) => Reply::Error(refusal),
-        }
-    }
-
-    fn result(self, engine: &mut Engine<'_>, call: &ScriptCall) -> Result<Reply, Refusal> {
+    pub(super) fn run(self, engine: &mut Engine<'_>, call: &ScriptCall) -> CommandResult {
         // A key or an argument that was not given is `nil`, which no command takes.
         let key = call.keys.first().ok_or(Refusal::ScriptArguments)?;
         let second = || call.args.get(1).ok_or(Refusal::ScriptArguments);
@@ -76,12 +69,7 @@ impl Script {
     }
 
     /// The scripts of a re-entrant lock. Their arguments are the owner and, if there is one, the TTL.
-    fn count_holds(
-        self,
-        engine: &mut Engine<'_>,
-        key: &Text,
-        call: &ScriptCall,
-    ) -> Result<Reply, Refusal> {
+    fn count_holds(self, engine: &mut Engine<'_>, key: &Text, call: &ScriptCall) -> CommandResult {
         let (me, now) = (call.args.first().ok_or(Refusal::ScriptArguments)?, engine.now);
         let holds = match (engine.find(key).map(|entry| (&entry.value, entry.expires)), self) {
             (Some((KeyValue::Holds(owner, holds), _)), _) if owner == me => *holds,

@@ -145,10 +145,6 @@ impl Server {
         self.upstream.is_none()
     }
 
-    pub(super) fn is_out(&self) -> bool {
-        self.is_out
-    }
-
     pub(super) fn session(&mut self, conn: ConnId, peer: ProcId) -> &mut Connection {
         let place = self.sessions.iter().position(|s| s.conn == conn).unwrap_or_else(|| {
             self.sessions.push(Connection::new(conn, peer));
@@ -371,7 +367,7 @@ impl Server {
 
     fn read(&mut self, cx: &mut Cx<'_, Locks>, from: ProcId, conn: ConnId, body: &Body) {
         if let Some(stream) = body.get::<ReplicationMessage>() {
-            return self.heard(cx, from, conn, &stream.clone());
+            return self.heard(cx, from, conn, stream);
         }
         if let Some(Inquiry::Holds(lock, token)) = body.get::<Inquiry>() {
             let holds = self.witness.holds(*lock, *token, &self.keys, Server::now(cx));
@@ -452,8 +448,7 @@ impl Actor<Locks> for Server {
             self.lead(cx);
         }
         if let Some(Packet::Ask(command)) = body.get::<Packet>() {
-            let command = command.clone();
-            self.by_hand(cx, &command);
+            self.by_hand(cx, command);
         }
         if let Some(order) = body.get::<AdminCommand>() {
             self.obey(cx, *order);

@@ -143,7 +143,7 @@ fn report_past_expiry(cx: &mut Cx<'_, Locks>, lock: (LockId, usize), value: &Tex
     let now = cx.now();
     let held = cx.observer::<RedisObserver>().seated(lock.0, value);
     cx.note(Testimony::Own(OwnEvent { client: Some(by), ..PAST_EXPIRY.event() }));
-    if let Some((grant, _, ends)) = held
+    if let Some((grant, ends)) = held
         && lock.1 == 1
         && ends.is_none_or(|end| end > now)
     {
@@ -486,10 +486,9 @@ impl LockKeyState {
         if let Some((grant, why)) = turn.ended {
             cx.note(Testimony::Free(grant, why));
         }
-        let seated = value
-            .filter(|_| is_extended(agreed, &turn, context))
-            .and_then(|v| cx.observer::<RedisObserver>().seated(lock.0, &v));
-        if let Some((grant, value, ends)) = seated {
+        if let Some(value) = value.filter(|_| is_extended(agreed, &turn, context))
+            && let Some((grant, ends)) = cx.observer::<RedisObserver>().seated(lock.0, &value)
+        {
             let promised = cx.observer::<RedisObserver>().promised(lock.0, &value, now);
             cx.note(Testimony::Extend(grant, promised.or(own_term), ends, context.by));
         } else if let Some((grant, ends)) = turn.moved {

@@ -116,11 +116,9 @@ impl Server {
     /// Ends a wait. Replies with the current count, which may be lower than requested.
     pub(super) fn end_wait(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
         let Some(session) = self.sessions.iter_mut().find(|s| s.conn == conn) else { return };
-        if !matches!(session.blocked, Some(Blocked::Replicas { .. })) {
-            return;
-        }
+        let is_wait = |blocked: &mut Blocked| matches!(blocked, Blocked::Replicas { .. });
         if let Some(Blocked::Replicas { request, local, offset, timer, .. }) =
-            session.blocked.take()
+            session.blocked.take_if(is_wait)
         {
             if let Some(timer) = timer {
                 cx.cancel(timer);
