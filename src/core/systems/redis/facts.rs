@@ -6,7 +6,7 @@ use super::redlock_round::{Round, RoundPurpose};
 use super::server::Server;
 use super::string::Text;
 use super::testimony::{HeldKey, Witness, gone_at, text};
-use crate::judge::{LockId, Token};
+use crate::judge::Token;
 use crate::sim::{ClockKind, Clocks, Micros};
 use crate::systems::{Fact, Piece};
 
@@ -47,8 +47,8 @@ impl Witness {
     fn copies(&self, keys: &Keyspace, now: Micros, clocks: &Clocks, ttl: Micros) -> Vec<Fact> {
         let mut facts = Vec::new();
         let wall = clocks.get(ClockKind::Wall);
-        for (index, seat) in self.seats.iter().enumerate() {
-            let lock = LockId(index as u16);
+        for seat in &self.seats {
+            let lock = seat.lock;
             let live = keys.live(&seat.keys.lock, wall.read(now).0.div_euclid(1_000));
             facts.push(match live {
                 Some(_) => Fact::Copy { lock, token: text(live).and_then(Text::number).map(Token) },
@@ -67,8 +67,8 @@ impl Witness {
     fn facts(&self, now: Micros, clocks: &Clocks, ttl: Micros) -> Vec<Fact> {
         let mut facts = Vec::new();
         let wall = clocks.get(ClockKind::Wall);
-        for (index, seat) in self.seats.iter().enumerate() {
-            let lock = LockId(index as u16);
+        for seat in &self.seats {
+            let lock = seat.lock;
             let live =
                 |held: &&HeldKey| held.expires.is_none_or(|end| wall.read(now) < gone_at(end));
             let Some(held) = seat.held.as_ref().filter(live) else {

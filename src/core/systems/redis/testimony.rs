@@ -57,6 +57,9 @@ pub(super) struct HeldKey {
 /// The state of one lock on this server.
 #[derive(Clone, Debug)]
 pub(super) struct LockKeyState {
+    pub(super) lock: LockId,
+    /// The number of independent servers that vote on the lock.
+    masters: usize,
     pub(super) keys: LockKeys,
     pub(super) held: Option<HeldKey>,
     /// The value and expiry last reported. Used only with several masters.
@@ -137,20 +140,6 @@ fn unmet_bound(only: Bounds, has_ttl: bool) -> &'static str {
     }
 }
 
-/// Reports a command that makes a lock's key expire at once. On a single server, that cuts the
-/// holder's lease short.
-fn report_past_expiry(cx: &mut Cx<'_, Locks>, lock: (LockId, usize), value: &Text, by: ProcId) {
-    let now = cx.now();
-    let held = cx.observer::<RedisObserver>().seated(lock.0, value);
-    cx.note(Testimony::Own(OwnEvent { client: Some(by), ..PAST_EXPIRY.event() }));
-    if let Some((grant, ends)) = held
-        && lock.1 == 1
-        && ends.is_none_or(|end| end > now)
-    {
-        cx.note(Testimony::Extend(grant, Some(Micros::ZERO), Some(now), by));
-    }
-}
-
 /// An extension counts once a majority agrees to it. A majority may also consist of keys from several
 /// attempts. The last attempt extends that promise once it has a majority of its own.
 fn is_extended(agreed: Agreed, turn: &VoteEffect, context: CommandContext) -> bool {
@@ -176,18 +165,20 @@ fn holds(entry: Option<&KeyEntry>) -> Option<i64> {
 impl Witness {
     /// Tracks `locks` locks on one of `masters` masters.
     pub fn new(locks: usize, masters: usize) -> Witness {
-        let seat = |number| LockKeyState {
-            keys: LockKeys::of(LockId(number as u16)),
+        let seat = |lock| LockKeyState {
+            lock,
+            masters,
+            keys: LockKeys::of(lock),
             held: None,
             said: None,
             owners: Vec::new(),
         };
-        Witness { seats: (0..locks).map(seat).collect(), masters }
+        Witness { seats: (0..locks as u16).map(LockId).map(seat).collect(), masters }
     }
 
     /// The testimony for a message to a subscriber, if the channel is a lock's.
     pub(super) fn wakes(&self, channel: &Text, client: ProcId) -> Option<Testimony> {
-        let mut locks = (0..self.seats.len() as u16).map(LockId);
+        let mut locks = self.seats.iter().map(|seat| seat.lock);
         Some(Testimony::Wake(locks.find(|lock| LockKeys::channel(*lock) == *channel)?, client))
     }
 
@@ -199,25 +190,25 @@ impl Witness {
         changes: &[(Text, KeyEvent)],
         context: CommandContext,
     ) {
-        let masters = self.masters;
         for index in 0..self.seats.len() {
-            let (seat, lock) = (&mut self.seats[index], (LockId(index as u16), masters));
+            let seat = &mut self.seats[index];
+            let lock = seat.lock;
             let last = changes.iter().rev().find(|c| c.0 == seat.keys.lock).map(|c| c.1);
             let counted = changes.iter().any(|c| c.0 == seat.keys.counter);
             let is_attempt =
                 changes.iter().any(|c| c.1 == KeyEvent::IncrBy && c.0 == seat.keys.lock)
-                    && cx.observer::<RedisObserver>().is_counter(lock.0);
+                    && cx.observer::<RedisObserver>().is_counter(lock);
             if let Some(what) = last.filter(|what| is_attempt && !what.deletes()) {
                 let asks = text(keys.raw(&seat.keys.lock)) == Some(&FIRST_COUNT);
                 let context = CommandContext { asks, extends: !asks, ..context };
-                seat.look(cx, keys, lock, (what, counted), context);
+                seat.look(cx, keys, (what, counted), context);
                 if !asks {
-                    self.refuses(cx, (lock.0, context.by), Ask::Acquire, None);
+                    self.refuses(cx, (lock, context.by), Ask::Acquire, None);
                 }
             } else if let Some(what) = last {
-                seat.look(cx, keys, lock, (what, counted), context);
+                seat.look(cx, keys, (what, counted), context);
             } else if counted {
-                seat.mint(cx, keys, lock.0, context.by);
+                seat.mint(cx, keys, context.by);
             }
         }
     }
@@ -260,11 +251,11 @@ impl Witness {
             Command::Del(keys) => (keys.first(), Ask::Release),
             _ => return,
         };
-        let Some(index) = self.seats.iter().position(|seat| Some(&seat.keys.lock) == key) else {
+        let Some(seat) = self.seats.iter().find(|seat| Some(&seat.keys.lock) == key) else {
             return;
         };
-        let lock = LockId(index as u16);
-        match (command, &self.seats[index].held) {
+        let lock = seat.lock;
+        match (command, &seat.held) {
             (Command::Expire { only, .. }, Some(held)) if error.is_none() && self.masters == 1 => {
                 let why = Reason::Because(unmet_bound(*only, held.expires.is_some()));
                 cx.note(Testimony::Refuse(lock, by, ask, why));
@@ -302,10 +293,9 @@ impl Witness {
     /// Reports the locks after a restart. While the server was down, no client could see a change.
     /// A recovered key may be missing or belong to an earlier holder.
     pub(super) fn restarted(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, now: i64) {
-        let masters = self.masters;
-        for (index, seat) in self.seats.iter_mut().enumerate() {
+        for seat in &mut self.seats {
             let there = keys.live(&seat.keys.lock, now);
-            let value = holders_value(cx, LockId(index as u16), there);
+            let value = holders_value(cx, seat.lock, there);
             let expires = there.and_then(|entry| entry.expires);
             let known = seat.held.as_ref().map(|held| (held.value.clone(), held.expires));
             if known == value.clone().map(|value| (value, expires)) {
@@ -316,17 +306,16 @@ impl Witness {
                 let token = value.number().map(Token);
                 Some(HeldKey { client: owner(&value)?, value, expires, token, holds: holds(there) })
             });
-            let context = CommandContext::nobodys(cx.me());
-            seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, context);
+            seat.vote(cx, TruthEnd::Forgotten, CommandContext::nobodys(cx.me()));
         }
     }
 
     /// Reports the server's locks after its promotion to master.
     pub(super) fn leads(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, now: i64) {
-        let (masters, me) = (self.masters, cx.me());
+        let me = cx.me();
         cx.observer::<RedisObserver>().lead(me);
-        for (index, seat) in self.seats.iter_mut().enumerate() {
-            let lock = LockId(index as u16);
+        for seat in &mut self.seats {
+            let lock = seat.lock;
             let there = keys.live(&seat.keys.lock, now);
             let expires = there.and_then(|entry| entry.expires);
             // The observer knows which client set the key on the old master.
@@ -335,8 +324,7 @@ impl Witness {
                     cx.observer::<RedisObserver>().owner_of(lock, &value).unwrap_or((me, None));
                 HeldKey { client, value, expires, token, holds: holds(there) }
             });
-            let context = CommandContext::nobodys(me);
-            seat.vote(cx, (lock, masters), TruthEnd::Forgotten, context);
+            seat.vote(cx, TruthEnd::Forgotten, CommandContext::nobodys(me));
         }
     }
 
@@ -347,12 +335,10 @@ impl Witness {
 
     /// Reports the new expiry times after a wall-clock change.
     pub(super) fn clock_changed(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace) {
-        let masters = self.masters;
-        for (index, seat) in self.seats.iter_mut().enumerate() {
+        for seat in &mut self.seats {
             // An expired key that was not yet deleted is live again if the clock went back.
             if seat.held.is_some() && keys.raw(&seat.keys.lock).is_some() {
-                let context = CommandContext::nobodys(cx.me());
-                seat.vote(cx, (LockId(index as u16), masters), TruthEnd::Forgotten, context);
+                seat.vote(cx, TruthEnd::Forgotten, CommandContext::nobodys(cx.me()));
             }
         }
     }
@@ -372,11 +358,10 @@ impl LockKeyState {
         &mut self,
         cx: &mut Cx<'_, Locks>,
         keys: &Keyspace,
-        lock: (LockId, usize),
         (what, counted): (KeyEvent, bool),
         context: CommandContext,
     ) {
-        let there = keys.raw(&self.keys.lock);
+        let (lock, there) = (self.lock, keys.raw(&self.keys.lock));
         let expires = there.and_then(|entry| entry.expires);
         let old = self.held.take();
         let own = old.as_ref().is_some_and(|held| held.client == context.by);
@@ -390,7 +375,7 @@ impl LockKeyState {
         let old = old.filter(|_| !(context.asks && holds == Some(1)));
         let now = cx.now();
         let is_recount = old.is_some() && holds.is_some() && holds != held_before;
-        self.held = holders_value(cx, lock.0, there).map(|value| match old {
+        self.held = holders_value(cx, lock, there).map(|value| match old {
             // Programs may all use one value. A successful `NX` still makes its sender the holder.
             Some(held) if held.value == value && (own || !context.asks) => {
                 HeldKey { expires, holds, ..held }
@@ -399,10 +384,10 @@ impl LockKeyState {
             Some(held)
                 if own
                     && !context.asks
-                    && lock.1 == 1
+                    && self.masters == 1
                     && held.holds.is_none()
                     && let Some(grant) = cx.observer::<RedisObserver>().revalue(
-                        (lock.0, now),
+                        (lock, now),
                         &held.value,
                         &value,
                     ) =>
@@ -426,30 +411,24 @@ impl LockKeyState {
                 self.owners.push(owner);
             }
         }
-        self.vote(cx, lock, why, context);
+        self.vote(cx, why, context);
         if is_recount {
-            let (client, lock) = (Some(context.by), Some(lock.0));
+            let (client, lock) = (Some(context.by), Some(lock));
             cx.note(Testimony::Own(OwnEvent { client, lock, value: holds, ..HOLD_COUNT.event() }));
         }
         if is_recount && counted {
-            self.mint(cx, keys, lock.0, context.by);
+            self.mint(cx, keys, context.by);
         }
     }
 
     /// Reports the key's state to the observer, and the consequences to the judge.
-    fn vote(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        lock: (LockId, usize),
-        why: TruthEnd,
-        context: CommandContext,
-    ) {
-        let (me, now) = (cx.me(), cx.now());
-        if cx.observer::<RedisObserver>().is_unserved(lock.0) {
+    fn vote(&mut self, cx: &mut Cx<'_, Locks>, why: TruthEnd, context: CommandContext) {
+        let (lock, me, now) = (self.lock, cx.me(), cx.now());
+        if cx.observer::<RedisObserver>().is_unserved(lock) {
             self.held = None;
             return;
         } else if cx.observer::<RedisObserver>().is_deposed(me) {
-            return self.unheard(cx, lock.0, context);
+            return self.unheard(cx, context);
         }
         let vote = self.held.as_ref().map(|held| MasterVote {
             master: me,
@@ -457,24 +436,25 @@ impl LockKeyState {
             client: held.client,
             gone: held.expires.and_then(|end| cx.when(ClockKind::Wall, gone_at(end))),
         });
-        if lock.1 > 1 {
-            self.say(cx, lock.0, vote.as_ref(), (why, context));
+        if self.masters > 1 {
+            self.say(cx, vote.as_ref(), why, context);
         }
         let token = self.held.as_ref().and_then(|held| held.token);
         let own_term = self.held.as_ref().and_then(|held| term(cx, held.expires));
         let sets = self.held.as_ref().filter(|_| context.asks || context.extends);
         let value = sets.map(|held| held.value.clone());
         let agreed = value.as_ref().map_or(Agreed::No, |v| {
-            cx.observer::<RedisObserver>().agrees(lock, v, (me, context.request))
+            cx.observer::<RedisObserver>().agrees((lock, self.masters), v, (me, context.request))
         });
         let is_past = vote.as_ref().and_then(|vote| vote.gone).is_some_and(|gone| gone <= now);
         if let Some(value) = value.as_ref().filter(|_| is_past) {
-            report_past_expiry(cx, lock, value, context.by);
+            self.report_past_expiry(cx, value, context.by);
         }
-        if lock.1 == 1 && context.by == me {
-            cx.observer::<RedisObserver>().revive(lock.0, now, vote.as_ref());
+        if self.masters == 1 && context.by == me {
+            cx.observer::<RedisObserver>().revive(lock, now, vote.as_ref());
         }
-        let mut turn = cx.observer::<RedisObserver>().vote(lock, now, me, vote, why);
+        let mut turn =
+            cx.observer::<RedisObserver>().vote((lock, self.masters), now, me, vote, why);
         if cx.is_stopped() {
             // The clock changed while the server is stopped. Report only the new expiry, which is a
             // fact about the clock. The server reports the rest when it resumes.
@@ -487,25 +467,25 @@ impl LockKeyState {
             cx.note(Testimony::Free(grant, why));
         }
         if let Some(value) = value.filter(|_| is_extended(agreed, &turn, context))
-            && let Some((grant, ends)) = cx.observer::<RedisObserver>().seated(lock.0, &value)
+            && let Some((grant, ends)) = cx.observer::<RedisObserver>().seated(lock, &value)
         {
-            let promised = cx.observer::<RedisObserver>().promised(lock.0, &value, now);
+            let promised = cx.observer::<RedisObserver>().promised(lock, &value, now);
             cx.note(Testimony::Extend(grant, promised.or(own_term), ends, context.by));
         } else if let Some((grant, ends)) = turn.moved {
             // Another master now counts, or a clock changed.
             cx.note(Testimony::Expires(grant, ends));
         }
         if let Some((client, value, ends)) = turn.made {
-            let promised = cx.observer::<RedisObserver>().promised(lock.0, &value, now);
+            let promised = cx.observer::<RedisObserver>().promised(lock, &value, now);
             // Keys from several attempts do not promise the last attempt's full validity.
             let most = ends.filter(|_| agreed == Agreed::No).map(|ends| ends.since(now));
             let promised = promised.map(|p| most.map_or(p, |most| p.min(most)));
             let grant = Grant(cx.note(Testimony::Grant {
-                lock: lock.0,
+                lock,
                 client,
                 mode: Mode::Exclusive,
                 token,
-                term: promised.or(if lock.1 > 1 {
+                term: promised.or(if self.masters > 1 {
                     ends.map(|end| end.since(now))
                 } else {
                     own_term
@@ -514,15 +494,15 @@ impl LockKeyState {
                 asked: context.asks,
                 woken: false,
             }));
-            cx.observer::<RedisObserver>().seat(lock.0, (client, value, ends), (grant, token));
+            cx.observer::<RedisObserver>().seat(lock, (client, value, ends), (grant, token));
         }
     }
 
     /// Reports a grant by a master that does not yet know it was replaced. The grant does not
     /// count.
-    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId, context: CommandContext) {
+    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, context: CommandContext) {
         let Some(held) = self.held.as_ref().filter(|_| context.asks) else { return };
-        let (client, value, token) = (held.client, held.value.clone(), held.token);
+        let (lock, client, value, token) = (self.lock, held.client, held.value.clone(), held.token);
         if held.holds != Some(1) && cx.observer::<RedisObserver>().grant_of(lock, &value).is_some()
         {
             return;
@@ -532,15 +512,29 @@ impl LockKeyState {
         cx.observer::<RedisObserver>().remember(lock, (value, client), (grant, token));
     }
 
+    /// Reports a command that makes a lock's key expire at once. On a single server, that cuts the
+    /// holder's lease short.
+    fn report_past_expiry(&self, cx: &mut Cx<'_, Locks>, value: &Text, by: ProcId) {
+        let now = cx.now();
+        let held = cx.observer::<RedisObserver>().seated(self.lock, value);
+        cx.note(Testimony::Own(OwnEvent { client: Some(by), ..PAST_EXPIRY.event() }));
+        if let Some((grant, ends)) = held
+            && self.masters == 1
+            && ends.is_none_or(|end| end > now)
+        {
+            cx.note(Testimony::Extend(grant, Some(Micros::ZERO), Some(now), by));
+        }
+    }
+
     /// Reports the key on one of several masters, if the key changed.
     fn say(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        lock: LockId,
         vote: Option<&MasterVote>,
-        (why, context): (TruthEnd, CommandContext),
+        why: TruthEnd,
+        context: CommandContext,
     ) {
-        let now = cx.now();
+        let (lock, now) = (self.lock, cx.now());
         let has = vote.map(|vote| (vote.value.clone(), vote.gone));
         let before = std::mem::replace(&mut self.said, has.clone());
         if before == has {
@@ -563,14 +557,14 @@ impl LockKeyState {
 
     /// A client incremented the counter in a separate request. The count becomes the token of its
     /// latest grant.
-    fn mint(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, lock: LockId, by: ProcId) {
+    fn mint(&mut self, cx: &mut Cx<'_, Locks>, keys: &Keyspace, by: ProcId) {
         let count = text(keys.raw(&self.keys.counter)).and_then(Text::number);
-        let grant = cx.observer::<RedisObserver>().grant_by(lock, by);
+        let grant = cx.observer::<RedisObserver>().grant_by(self.lock, by);
         if let (Some(grant), Some(token)) = (grant, count.map(Token)) {
             if let Some(held) = self.held.as_mut().filter(|held| held.client == by) {
                 held.token = Some(token);
             }
-            cx.observer::<RedisObserver>().mint(lock, grant, token);
+            cx.observer::<RedisObserver>().mint(self.lock, grant, token);
             cx.note(Testimony::Mint(grant, token));
         }
     }
