@@ -67,7 +67,9 @@ fn result(reply: &Reply) -> Option<Label> {
         }
         Response::Range { kvs, .. } => kvs.first().map_or("no key", |kv| &kv.key).into(),
         Response::Txn { succeeded: true, .. } => format!("revision {}", reply.revision),
-        Response::Txn { responses, .. } if responses.iter().any(has_key) => {
+        Response::Txn { responses, .. }
+            if responses.iter().any(|own| own.first_key().is_some()) =>
+        {
             "failed: key exists".into()
         }
         Response::Txn { .. } => "failed".into(),
@@ -78,10 +80,6 @@ fn result(reply: &Reply) -> Option<Label> {
         _ => return None,
     };
     Some(Label::new("", &words))
-}
-
-fn has_key(response: &Response) -> bool {
-    matches!(response, Response::Range { kvs, .. } if !kvs.is_empty())
 }
 
 /// A lease's id as `etcdctl` prints it, which is also the name of its lock key.

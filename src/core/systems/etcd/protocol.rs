@@ -263,6 +263,13 @@ pub enum Response {
     Error(Error),
 }
 
+impl Response {
+    /// The first key that a range has found.
+    pub(super) fn first_key(&self) -> Option<&KeyValue> {
+        if let Response::Range { kvs, .. } = self { kvs.first() } else { None }
+    }
+}
+
 /// A response, with the store's revision at that moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reply {

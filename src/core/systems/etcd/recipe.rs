@@ -3,8 +3,8 @@
 //! Source: `clientv3/concurrency` (`mutex.go`, `election.go`, `key.go`) of etcd 3.4.23 and 3.5.1.
 
 use super::protocol::{
-    Compare, Error, Event, Field, Key, KeyValue, Keys, LeaseId, Op, Put, Range, Reply, Request,
-    Response, Txn, Watch,
+    Compare, Error, Event, Field, Key, Keys, LeaseId, Op, Put, Range, Reply, Request, Response,
+    Txn, Watch,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -104,7 +104,7 @@ impl Contender {
             (Stage::Enter, Response::Txn { responses, .. }) => {
                 return self.entered(reply.revision, responses);
             }
-            (Stage::List, listed) => match first(listed) {
+            (Stage::List, listed) => match listed.first_key() {
                 Some(ahead) => Stage::Watch(ahead.key.clone(), reply.revision),
                 None if self.rechecks => Stage::Recheck,
                 None => return Progress::Won,
@@ -117,7 +117,7 @@ impl Contender {
                 }
             }
             (_, Response::Canceled(_)) => return Progress::Failed(Error::Compacted),
-            (Stage::Recheck, own) if first(own).is_some() => return Progress::Won,
+            (Stage::Recheck, own) if own.first_key().is_some() => return Progress::Won,
             (Stage::Recheck, _) => return Progress::Failed(Error::SessionExpired),
             _ => return Progress::Wait,
         };
@@ -126,7 +126,7 @@ impl Contender {
 
     /// A key with the contender's lease counts as its own, whichever task has created it.
     fn entered(&mut self, now: i64, responses: &[Response]) -> Progress {
-        let existing = responses.first().and_then(first);
+        let existing = responses.first().and_then(Response::first_key);
         if existing.is_some_and(|kv| kv.lease != self.lease) {
             if self.recipe == (Recipe::SingleKey { watches: false }) {
                 return Progress::Failed(Error::Locked);
@@ -137,19 +137,12 @@ impl Contender {
             }
         }
         self.revision = existing.map_or(now, |kv| kv.create_revision);
-        let owner = responses.get(1).and_then(first);
+        let owner = responses.get(1).and_then(Response::first_key);
         let is_first = owner.is_some_and(|kv| kv.create_revision == self.revision);
         if is_first || matches!(self.recipe, Recipe::SingleKey { .. }) {
             return Progress::Won;
         }
         self.stage = Stage::List;
         Progress::Next
-    }
-}
-
-fn first(response: &Response) -> Option<&KeyValue> {
-    match response {
-        Response::Range { kvs, .. } => kvs.first(),
-        _ => None,
     }
 }

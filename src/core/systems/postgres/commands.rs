@@ -106,8 +106,7 @@ impl Server {
                 self.set_timer(cx, Alarm::LockTimeout(session), limit);
             }
         } else {
-            let blocker = self.db.blockers(session).first().and_then(|other| self.user_of(*other));
-            let other = blocker.map(|index| self.connections[index].client);
+            let other = self.db.blockers(session).first().and_then(|other| self.client_of(*other));
             let meaning = Report::Waits(
                 WaitFor::Row,
                 self.connections[index].id,

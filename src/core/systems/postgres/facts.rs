@@ -63,10 +63,6 @@ impl Server {
         }
     }
 
-    pub(super) fn client_of(&self, session: SessionId) -> Option<ProcId> {
-        Some(self.connections[self.user_of(session)?].client)
-    }
-
     /// The client that has locked a row. Programs take only exclusive row locks.
     pub(super) fn locker(&self, table: TableId, slot: usize) -> Option<ProcId> {
         let held =

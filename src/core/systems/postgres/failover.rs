@@ -18,7 +18,7 @@ pub(super) enum PeerMessage {
 }
 
 impl Server {
-    fn tell_peer(&self, cx: &mut Cx<'_, Locks>, message: PeerMessage) {
+    pub(super) fn tell_peer(&self, cx: &mut Cx<'_, Locks>, message: PeerMessage) {
         let name = match message {
             PeerMessage::Replication(..) => "replication",
             PeerMessage::Restarted => "restart notice",
@@ -51,10 +51,6 @@ impl Server {
             (Some(old), Some(new)) if old == me && writes > 0 => report_loss(cx, old, new),
             _ => {}
         }
-    }
-
-    pub(super) fn announce_restart(&self, cx: &mut Cx<'_, Locks>) {
-        self.tell_peer(cx, PeerMessage::Restarted);
     }
 
     pub(super) fn promote(&mut self, cx: &mut Cx<'_, Locks>, old: ProcId) {

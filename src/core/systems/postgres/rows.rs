@@ -204,6 +204,13 @@ impl RowCall {
 impl RowStatement {
     /// The locals that the statement sends.
     pub fn locals(&self) -> Vec<usize> {
+        let mut locals = Vec::new();
+        self.each_variable(&mut |local| locals.extend(local));
+        locals
+    }
+
+    /// Visits each variable of the statement's expressions. A column or the time has no local.
+    fn each_variable(&self, visit: &mut dyn FnMut(Option<usize>)) {
         let (values, set) = match &self.verb {
             RowVerb::Insert(values, set) => (&values[..], set.as_deref().unwrap_or_default()),
             RowVerb::Update(set) => (&[][..], &set[..]),
@@ -211,11 +218,9 @@ impl RowStatement {
         };
         let on_rows =
             set.iter().map(|set| &set.1).chain(&self.filter).map(|expr| (expr, self.width));
-        let mut locals = Vec::new();
         for (expr, width) in values.iter().map(|value| (&value.1, 0)).chain(on_rows) {
-            expr.places(&mut |place| locals.extend(place.checked_sub(width + 1)));
+            expr.places(&mut |place| visit(place.checked_sub(width + 1)));
         }
-        locals
     }
 
     /// The work of scanning a table of this size, in instructions.
@@ -248,20 +253,11 @@ impl RowStatement {
 
     /// A number that differs if the statement would write something else with these locals.
     pub fn content(&self, locals: &[i64]) -> i64 {
-        let (values, set): (&[_], &[_]) = match &self.verb {
-            RowVerb::Insert(values, set) => (values, set.as_deref().unwrap_or_default()),
-            RowVerb::Update(set) => (&[], set),
-            _ => (&[], &[]),
-        };
-        let over_row =
-            set.iter().map(|set| &set.1).chain(&self.filter).map(|expr| (expr, self.width));
         let mut content = 0i64;
-        for (expr, width) in values.iter().map(|value| (&value.1, 0)).chain(over_row) {
-            expr.places(&mut |place| {
-                let local = place.checked_sub(width + 1).and_then(|local| locals.get(local));
-                content = content.wrapping_mul(1_000_003).wrapping_add(*local.unwrap_or(&0));
-            });
-        }
+        self.each_variable(&mut |local| {
+            let value = local.and_then(|local| locals.get(local));
+            content = content.wrapping_mul(1_000_003).wrapping_add(*value.unwrap_or(&0));
+        });
         content
     }
 

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::engine::{Progress, SqlState, TransactionStatus};
 use super::events::{NO_SESSION, NOT_PRIMARY, report};
+use super::failover::PeerMessage;
 use super::protocol::{Packet, Reply, Request, Response};
 use super::state::{Alarm, Received, Role, Server, Timer};
 use crate::judge::{Rejection, Testimony};
@@ -88,7 +89,7 @@ impl Actor<Locks> for Server {
 
     fn on_start(&mut self, cx: &mut Cx<'_, Locks>) {
         if self.has_crashed {
-            self.announce_restart(cx);
+            self.tell_peer(cx, PeerMessage::Restarted);
         }
     }
 

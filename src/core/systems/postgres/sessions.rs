@@ -109,7 +109,7 @@ impl Server {
     }
 
     pub(super) fn time_out(&mut self, cx: &mut Cx<'_, Locks>, session: SessionId, span: Micros) {
-        let client = self.user_of(session).map(|index| self.connections[index].client);
+        let client = self.client_of(session);
         let spec = if client.is_some() { &IDLE_TIMEOUT } else { &POOL_CLOSE };
         let (value, span) = (Some(session.0.into()), Some(span));
         cx.note(Testimony::Own(OwnEvent { client, value, span, ..spec.event() }));

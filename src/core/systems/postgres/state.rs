@@ -202,6 +202,10 @@ impl Server {
         self.connections.iter().position(|connection| connection.session == Some(session))
     }
 
+    pub fn client_of(&self, session: SessionId) -> Option<ProcId> {
+        Some(self.connections[self.user_of(session)?].client)
+    }
+
     pub fn set_timer(&mut self, cx: &mut Cx<'_, Locks>, alarm: Alarm, span: Micros) {
         self.last_timer += 1;
         let deadline = cx.clock(ClockKind::Mono).plus(span);

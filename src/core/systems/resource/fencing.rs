@@ -3,10 +3,10 @@
 //! The resource and the gateway each have a check. A setting decides which one is active.
 
 use super::check::{Check, Tokens};
-use super::protocol::Touch;
-use crate::judge::{LockId, Operation, Rejection, Token};
-use crate::sim::{CrashKind, Disk, Table};
-use crate::systems::Settings;
+use super::protocol::{Request, Touch};
+use crate::judge::{LockId, Operation, Rejection, Testimony, Token};
+use crate::sim::{CrashKind, Cx, Disk, Table};
+use crate::systems::{Body, Locks, Settings};
 
 /// The highest token of each lock.
 type Marks = Table<LockId, Token>;
@@ -128,15 +128,17 @@ impl Guard {
         }
     }
 
-    /// Checks a manually sent token as if a write carried it.
-    pub fn by_hand(&mut self, lock: LockId, token: Token) -> Result<(), Rejection> {
-        match self.check {
+    /// Checks a manually sent token as if a write carried it, and reports the result.
+    pub fn by_hand(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
+        let Some(&Request::Try(lock, token)) = body.get() else { return };
+        let checked = match self.check {
             // The sender has read nothing, so it knows no version.
             Check::Version => Err(Rejection::Unread),
             // This token belongs to no grant.
             Check::Session => Err(Rejection::NotHolder),
             _ => self.token(Touch::Write, lock, Some(token)),
-        }
+        };
+        cx.note(Testimony::Hand(lock, token, checked.err()));
     }
 
     /// Drops the state that does not survive this crash.

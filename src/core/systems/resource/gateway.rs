@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 
 use super::fencing::{CheckedBy, Guard};
 use super::protocol::{Reply, Request, Touch};
-use crate::judge::{Operation, Rejection, Testimony, Write};
+use crate::judge::{Operation, Testimony, Write};
 use crate::sim::{Actor, ClockKind, Clocks, ConnId, CrashKind, Cx, Micros, MsgId, ProcId, TimerId};
 use crate::systems::{Body, Fact, Locks, Settings};
 
@@ -169,10 +169,7 @@ impl Actor<Locks> for Gateway {
     }
 
     fn on_outside(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
-        if let Some(Request::Try(lock, token)) = body.get::<Request>() {
-            let checked: Result<(), Rejection> = self.guard.by_hand(*lock, *token);
-            cx.note(Testimony::Hand(*lock, *token, checked.err()));
-        }
+        self.guard.by_hand(cx, body);
     }
 
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {

@@ -215,10 +215,7 @@ impl Actor<Locks> for Resource {
     }
 
     fn on_outside(&mut self, cx: &mut Cx<'_, Locks>, body: &Body) {
-        if let Some(Request::Try(lock, token)) = body.get::<Request>() {
-            let checked = self.guard.by_hand(*lock, *token);
-            cx.note(Testimony::Hand(*lock, *token, checked.err()));
-        }
+        self.guard.by_hand(cx, body);
     }
 
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
