@@ -132,11 +132,8 @@ const FORMS: [&str; 5] =
 /// Always fails: a difference if the type is known, otherwise not modelled.
 pub fn another_type(kind: &str, own_forms: &[&str]) -> Result<(), Difference> {
     let known = FORMS.contains(&kind) || own_forms.contains(&kind);
-    Err(if known { Difference::Other } else { unknown_form(kind) })
-}
-
-fn unknown_form(kind: &str) -> Difference {
-    Difference::NotModelled(format!("the answer of type `{kind}`"))
+    let unknown = || Difference::NotModelled(format!("the answer of type `{kind}`"));
+    Err(if known { Difference::Other } else { unknown() })
 }
 
 /// Converts a possibly fractional number to thousandths.

@@ -201,12 +201,8 @@ pub fn apply<P: Protocol>(
                 StepOutcome::Failed("a message arrived meanwhile".into())
             };
         }
-        WorldChange::Crash(node, how) => {
-            runner.testbed.strike(&Fault::Crash(*node, *how));
-        }
-        WorldChange::Restart(node) => {
-            runner.testbed.strike(&Fault::Restart(*node));
-        }
+        WorldChange::Crash(node, how) => runner.testbed.strike(&Fault::Crash(*node, *how)),
+        WorldChange::Restart(node) => runner.testbed.strike(&Fault::Restart(*node)),
         WorldChange::Exited(node) => {
             if !runner.wait_until(|runner| runner.testbed.is_down(*node)) {
                 return StepOutcome::Failed("the server is still running".into());
@@ -217,12 +213,8 @@ pub fn apply<P: Protocol>(
         WorldChange::ClockStep(node, ms) => {
             runner.testbed.strike(&Fault::ClockStep(*node, ms * 1_000));
         }
-        WorldChange::Cut(ways) => {
-            runner.testbed.strike(&Fault::Cut(ways.clone(), None));
-        }
-        WorldChange::Heal(ways) => {
-            runner.testbed.strike(&Fault::Heal(ways.clone()));
-        }
+        WorldChange::Cut(ways) => runner.testbed.strike(&Fault::Cut(ways.clone(), None)),
+        WorldChange::Heal(ways) => runner.testbed.strike(&Fault::Heal(ways.clone())),
         WorldChange::HangUp(client, servers) => {
             for server in servers {
                 runner.hang_up(*client, *server);

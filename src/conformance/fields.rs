@@ -7,7 +7,7 @@ use std::cell::RefCell;
 
 use serde_json::{Map, Value};
 
-use super::transcript::NotModelled;
+use super::transcript::{NotModelled, unknown};
 
 /// The arguments of a step, or the fields of a part of it.
 #[derive(Debug)]
@@ -136,7 +136,5 @@ impl<'a> StepFields<'a> {
 /// # Errors
 /// Names the first unknown field.
 pub fn all_known(fields: &Value, known: &[&str], place: &str) -> Result<(), NotModelled> {
-    let mut names = fields.as_object().into_iter().flatten();
-    let strange = names.find(|(name, _)| !known.contains(&name.as_str()) && *name != "note");
-    strange.map_or(Ok(()), |(name, value)| Err(format!("{place} with `{name}` {value}")))
+    unknown(fields, known).map_or(Ok(()), |field| Err(format!("{place} with {field}")))
 }

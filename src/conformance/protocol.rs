@@ -52,8 +52,10 @@ pub trait Protocol: Sized {
     /// A connection of a client is gone, and its client did not end it.
     fn lost(&mut self, client: ProcId, server: ProcId);
 
-    /// A client has dropped its connection.
-    fn dropped(&mut self, client: ProcId, server: ProcId);
+    /// A client has dropped its connection. Most systems do not care who ended it.
+    fn dropped(&mut self, client: ProcId, server: ProcId) {
+        self.lost(client, server);
+    }
 
     /// The server name in a step's arguments.
     ///

@@ -9,6 +9,7 @@ use super::fields::all_known;
 use super::protocol::{Decoded, Protocol};
 use super::testbed::{Received, Testbed, span};
 use super::transcript::{NotModelled, RecordedEvent, Step, Transcript};
+use super::value_text::describe_value;
 
 /// How long the runner waits for an expected message.
 pub const PATIENCE: Micros = Micros::from_secs(60);
@@ -115,7 +116,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
             Ok(()) => {}
             Err(Difference::NotModelled(what)) => unknown = Some(what),
             Err(Difference::Other) => {
-                let said = describe_recorded(&step.reply);
+                let said = describe_value(&step.reply);
                 wrong.push(format!(
                     "recorded {said}, the simulated server: {}",
                     describe(&outcome, P::describe)
@@ -125,9 +126,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
         // Consume the events regardless of the reply, so that the next step does not see them.
         match self.events(step) {
             Ok(differences) => wrong.extend(differences),
-            Err(name) => {
-                unknown.get_or_insert(name);
-            }
+            Err(name) => unknown = unknown.or(Some(name)),
         }
         match unknown {
             // A definite difference takes precedence over an unmodelled feature.
@@ -375,7 +374,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
             Err(Difference::Other) => Ok(Some(format!(
                 "line {}: recorded {}, the simulated server: {}",
                 event.line,
-                describe_recorded(&event.what),
+                describe_value(&event.what),
                 describe_late(late),
             ))),
         }
@@ -411,23 +410,6 @@ impl<'t, P: Protocol> Runner<'t, P> {
             self.protocol.dropped(client, server);
         }
     }
-}
-
-/// Formats a recorded value, without its `message` field.
-fn describe_recorded(recorded: &Value) -> String {
-    let mut text = String::new();
-    if let Some(fields) = recorded.as_object() {
-        for (name, value) in fields.iter().filter(|field| field.0 != "message") {
-            if !text.is_empty() {
-                text.push(' ');
-            }
-            match (name.as_str(), value) {
-                ("type", Value::String(kind)) => text += kind,
-                (_, value) => text += &format!("{name} {value}"),
-            }
-        }
-    }
-    text
 }
 
 fn describe_late<P: Protocol>(late: &Late<P>) -> String {

@@ -229,11 +229,11 @@ impl Testbed {
     }
 
     /// Injects a fault now.
-    pub fn strike(&mut self, fault: &Fault<Locks>) -> bool {
+    pub fn strike(&mut self, fault: &Fault<Locks>) {
         if let Fault::Crash(who, _) = fault {
             self.stopped.remove(who);
         }
-        self.world.strike(fault, &mut self.sink)
+        self.world.strike(fault, &mut self.sink);
     }
 
     /// Whether a process is currently stopped.

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 pub type NotModelled = String;
 
 /// A transcript.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct Transcript {
     /// The system's name, such as `redis` or `redlock`.
     pub system: String,
@@ -73,19 +73,16 @@ pub struct Malformed {
     pub message: String,
 }
 
-impl std::error::Error for Malformed {}
-
-impl std::fmt::Display for Malformed {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "line {}: {}", self.line, self.message)
-    }
-}
-
 /// Names a line's first unknown field. Skips `note`, which is only for readers.
-fn unknown(fields: &Value, known: &[&str]) -> Option<String> {
+pub fn unknown(fields: &Value, known: &[&str]) -> Option<String> {
     let mut fields = fields.as_object()?.iter();
     let strange = fields.find(|(name, _)| !known.contains(&name.as_str()) && *name != "note");
     strange.map(|(name, value)| format!("`{name}` {value}"))
+}
+
+/// The items of a list that has only texts.
+fn texts(list: &Value) -> Option<Vec<String>> {
+    list.as_array()?.iter().map(|text| text.as_str().map(String::from)).collect()
 }
 
 fn malformed<T>(line: usize, message: impl Into<String>) -> Result<T, Malformed> {
@@ -97,16 +94,7 @@ fn malformed<T>(line: usize, message: impl Into<String>) -> Result<T, Malformed>
 /// # Errors
 /// Reports the first malformed line.
 pub fn read(text: &str) -> Result<Transcript, Malformed> {
-    let mut transcript = Transcript {
-        system: String::new(),
-        version: String::new(),
-        server: String::new(),
-        establishes: String::new(),
-        unknown: None,
-        steps: Vec::new(),
-        order: Vec::new(),
-        last_line: 0,
-    };
+    let mut transcript = Transcript::default();
     for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         let number = index + 1;
         let value: Value = match serde_json::from_str(line) {
@@ -199,20 +187,14 @@ impl Transcript {
             });
             return Ok(());
         }
-        match value.get("order").and_then(Value::as_array) {
-            Some(order) => {
-                self.last_line = line;
-                let texts = order.iter().map(|text| text.as_str().map(String::from));
-                let Some(order) = texts.collect() else {
-                    return malformed(line, "expected texts in `order`");
-                };
-                self.order = order;
-                match unknown(value, &["order", "symbols"]) {
-                    Some(field) => malformed(line, format!("found {field} beside `order`")),
-                    None => Ok(()),
-                }
-            }
-            None => malformed(line, "expected `step`, `event` or `order`"),
+        let Some(order) = value.get("order").filter(|order| order.is_array()) else {
+            return malformed(line, "expected `step`, `event` or `order`");
+        };
+        let Some(order) = texts(order) else { return malformed(line, "expected texts in `order`") };
+        (self.order, self.last_line) = (order, line);
+        match unknown(value, &["order", "symbols"]) {
+            Some(field) => malformed(line, format!("found {field} beside `order`")),
+            None => Ok(()),
         }
     }
 }
@@ -233,16 +215,9 @@ fn step(line: usize, value: &Value, expected: u64) -> Result<Step, Malformed> {
     if reply.get("type").and_then(Value::as_str).is_none() {
         return malformed(line, "expected a text `type` in `reply`");
     }
-    let words = |argv: &Value| {
-        let words = argv.as_array()?.iter().map(|word| word.as_str().map(String::from));
-        words.collect::<Option<Vec<String>>>()
-    };
-    let argv = match op.get("argv") {
-        None => None,
-        Some(argv) => match words(argv) {
-            Some(words) => Some(words),
-            None => return malformed(line, "expected texts in `argv`"),
-        },
+    let argv = match op.get("argv").map(texts) {
+        Some(None) => return malformed(line, "expected texts in `argv`"),
+        argv => argv.flatten(),
     };
     let args = match op.get("args") {
         None => Map::new(),

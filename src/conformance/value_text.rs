@@ -33,11 +33,29 @@ pub fn pairs(map: &Map<String, Value>) -> String {
 
 /// Formats all fields except the type.
 pub fn rest(reply: &Value) -> String {
-    let others = reply.as_object().map(|all| {
-        let others = all.iter().filter(|(name, _)| *name != "type");
-        others.map(|(name, value)| (name.clone(), value.clone())).collect::<Map<_, _>>()
-    });
-    others.as_ref().map(pairs).unwrap_or_default()
+    others(reply, &["type"])
+}
+
+/// Formats the fields, except those that the caller has spelled out.
+pub fn others(value: &Value, spelled: &[&str]) -> String {
+    let mut fields = value.as_object().cloned().unwrap_or_default();
+    fields.retain(|name, _| !spelled.contains(&name.as_str()));
+    pairs(&fields)
+}
+
+/// Formats a value for a report of differences, without its `message` field.
+pub fn describe_value(value: &Value) -> String {
+    let mut text = String::new();
+    for (name, value) in value.as_object().into_iter().flatten().filter(|f| f.0 != "message") {
+        if !text.is_empty() {
+            text.push(' ');
+        }
+        match (name.as_str(), value) {
+            ("type", Value::String(kind)) => text += kind,
+            (_, value) => text += &format!("{name} {value}"),
+        }
+    }
+    text
 }
 
 /// Formats the recorded bounds of a number.

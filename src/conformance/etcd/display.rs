@@ -1,20 +1,13 @@
 //! Formats etcd's requests, replies and events for the evidence page.
 
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use crate::transcript::Step;
-use crate::value_text::{pairs, plain, words};
+use crate::value_text::{others, plain, words};
 
 fn list(value: &Value, each: impl Fn(&Value) -> String) -> String {
     let items: Vec<String> = value.as_array().into_iter().flatten().map(each).collect();
     if items.is_empty() { "nothing".into() } else { items.join("; ") }
-}
-
-/// The fields, except those that the caller has spelled out.
-fn others(value: &Value, spelled: &[&str]) -> String {
-    let fields = value.as_object().into_iter().flatten();
-    let rest = fields.filter(|(name, _)| !spelled.contains(&name.as_str()));
-    pairs(&rest.map(|(name, value)| (name.clone(), value.clone())).collect::<Map<_, _>>())
 }
 
 fn with_details(head: String, details: &str) -> String {

@@ -57,10 +57,6 @@ impl Protocol for EtcdProtocol {
         self.watches.retain(|watch| (watch.0, watch.1) != (client, server));
     }
 
-    fn dropped(&mut self, client: ProcId, server: ProcId) {
-        self.lost(client, server);
-    }
-
     fn server_named<'a>(args: &StepFields<'a>) -> Result<Option<&'a str>, NotModelled> {
         Ok(args.text("role")?.or(args.text("server")?).or(args.text("node")?))
     }

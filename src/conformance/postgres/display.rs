@@ -5,11 +5,6 @@ use serde_json::Value;
 use crate::transcript::Step;
 use crate::value_text::plain;
 
-/// The heading for a folder of recordings.
-pub fn heading(_: &str, version: &str) -> String {
-    format!("{version}: advisory locks, row locks, transactions, deadlocks, sessions")
-}
-
 /// A step's SQL.
 pub fn request_text(step: &Step) -> Option<String> {
     step.args.get("sql").map(plain)

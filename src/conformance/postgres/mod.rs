@@ -28,7 +28,9 @@ pub const SYSTEM: RecordedSystem = RecordedSystem {
     shell_client: "psql",
     run_shell: psql::run_shell,
     version_text: |version| version.replace("postgresql", "PostgreSQL"),
-    heading: display::heading,
+    heading: |_, version| {
+        format!("{version}: advisory locks, row locks, transactions, deadlocks, sessions")
+    },
     request_text: display::request_text,
     reply_text: display::reply_text,
     event_text: display::event_text,

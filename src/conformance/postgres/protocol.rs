@@ -44,11 +44,7 @@ impl Protocol for PostgresProtocol {
         reply
     }
 
-    fn lost(&mut self, client: ProcId, server: ProcId) {
-        self.dropped(client, server);
-    }
-
-    fn dropped(&mut self, client: ProcId, _: ProcId) {
+    fn lost(&mut self, client: ProcId, _: ProcId) {
         self.connected.remove(&client);
     }
 

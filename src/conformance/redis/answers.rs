@@ -6,18 +6,12 @@ use serde_json::Value;
 use crate::compare::{Difference, Symbols, another_type, is_within};
 use crate::fields::all_known;
 
-/// The value compared with the recording.
+/// The value compared with the recording: a reply, or a Redlock library's conclusion from the
+/// masters' replies.
 #[derive(Clone, Debug)]
 pub enum ServerAnswer {
     /// A server's reply.
     Reply(Reply),
-    /// The client library's conclusion.
-    Decided(RedlockDecision),
-}
-
-/// A Redlock library's conclusion from the masters' replies.
-#[derive(Clone, Debug)]
-pub enum RedlockDecision {
     /// The result of an acquire.
     Acquire {
         /// How many masters said yes.
@@ -47,8 +41,8 @@ pub fn compare(
     let kind = recorded.get("type").and_then(Value::as_str).unwrap_or_default();
     match said {
         ServerAnswer::Reply(reply) => answered(recorded, reply, symbols),
-        ServerAnswer::Decided(decision) if kind == "decision" => decided(recorded, decision),
-        ServerAnswer::Decided(_) => another_type(kind, &FORMS),
+        decision if kind == "decision" => decided(recorded, decision),
+        _ => another_type(kind, &FORMS),
     }
 }
 
@@ -126,24 +120,22 @@ fn is_role(recorded: &Value, replies: &[Reply]) -> Result<bool, Difference> {
     Ok(same)
 }
 
-fn decided(recorded: &Value, decision: &RedlockDecision) -> Result<(), Difference> {
+fn decided(recorded: &Value, decision: &ServerAnswer) -> Result<(), Difference> {
     let Some(fields) = recorded.as_object() else { return Err(Difference::Other) };
     let mut same = true;
     for (name, value) in fields {
         same &= match (name.as_str(), decision) {
             ("type", _) => true,
-            ("acquired", RedlockDecision::Acquire { validity_us, .. }) => {
+            ("acquired", ServerAnswer::Acquire { validity_us, .. }) => {
                 value.as_bool() == Some(validity_us.is_some())
             }
-            ("votes", RedlockDecision::Acquire { votes, .. }) => {
-                value.as_u64() == Some(*votes as u64)
-            }
-            ("why", RedlockDecision::Acquire { why, .. }) => value.as_str() == *why,
-            ("validity_ms", RedlockDecision::Acquire { validity_us, .. }) => match validity_us {
+            ("votes", ServerAnswer::Acquire { votes, .. }) => value.as_u64() == Some(*votes as u64),
+            ("why", ServerAnswer::Acquire { why, .. }) => value.as_str() == *why,
+            ("validity_ms", ServerAnswer::Acquire { validity_us, .. }) => match validity_us {
                 Some(us) => is_within(value, i64::try_from(*us).unwrap_or(i64::MAX))?,
                 None => false,
             },
-            ("nodes_deleted", RedlockDecision::Release(count)) => {
+            ("nodes_deleted", ServerAnswer::Release(count)) => {
                 value.as_u64() == Some(*count as u64)
             }
             (other, _) if ["acquired", "votes", "why", "nodes_deleted"].contains(&other) => false,
@@ -157,16 +149,12 @@ fn decided(recorded: &Value, decision: &RedlockDecision) -> Result<(), Differenc
 pub fn describe(said: &ServerAnswer) -> String {
     match said {
         ServerAnswer::Reply(reply) => reply_told(reply),
-        ServerAnswer::Decided(RedlockDecision::Release(count)) => {
-            format!("deleted on {count} nodes")
+        ServerAnswer::Release(count) => format!("deleted on {count} nodes"),
+        ServerAnswer::Acquire { votes, validity_us: Some(us), .. } => {
+            format!("acquired with {votes} votes for {}.{:03} ms", us / 1_000, us % 1_000)
         }
-        ServerAnswer::Decided(RedlockDecision::Acquire { votes, validity_us, why }) => {
-            match validity_us {
-                Some(us) => {
-                    format!("acquired with {votes} votes for {}.{:03} ms", us / 1_000, us % 1_000)
-                }
-                None => format!("not acquired with {votes} votes: {}", why.unwrap_or("?")),
-            }
+        ServerAnswer::Acquire { votes, why, .. } => {
+            format!("not acquired with {votes} votes: {}", why.unwrap_or("?"))
         }
     }
 }

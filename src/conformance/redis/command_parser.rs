@@ -21,7 +21,7 @@ pub fn parse(argv: &[String], version: Version, node: &dyn Fn(&str) -> Option<Pr
     let args: Vec<&str> = rest.iter().map(String::as_str).collect();
     match known(&name, version) {
         Known::No => return Ok(Command::Rejected(Refusal::Unknown)),
-        Known::NotHere | Known::Unsure => return Err(name),
+        Known::NotHere => return Err(name),
         Known::Yes(least, most) => {
             if args.len() < least || most.is_some_and(|most| args.len() > most) {
                 return Ok(Command::Rejected(Refusal::Arguments));
@@ -48,11 +48,12 @@ fn number(text: &str) -> Result<i64, Refusal> {
     Text::new(text).number().ok_or(Refusal::NotInteger)
 }
 
-impl CommandParser<'_> {
-    fn key(&self) -> Text {
-        self.text(0)
-    }
+/// A command that the server accepts, and that fails when it runs.
+fn fails(refusal: Refusal) -> Parsed {
+    Ok(Command::Malformed { refusal, writes: false })
+}
 
+impl CommandParser<'_> {
     fn text(&self, place: usize) -> Text {
         Text::new(self.args.get(place).copied().unwrap_or_default())
     }
@@ -79,7 +80,7 @@ impl CommandParser<'_> {
                 "EXISTS" => Ok(Command::Rejected(Refusal::Arguments)),
                 "FLUSH" => match self.word(1).as_str() {
                     "" | "SYNC" | "ASYNC" if self.args.len() < 3 => Ok(Command::ScriptFlush),
-                    _ => Ok(Command::Malformed { refusal: Refusal::Syntax, writes: false }),
+                    _ => fails(Refusal::Syntax),
                 },
                 "KILL" | "DEBUG" | "HELP" | "SHOW" => Err(format!("SCRIPT {}", self.word(0))),
                 _ => Ok(Command::Rejected(Refusal::Subcommand)),
@@ -94,7 +95,6 @@ impl CommandParser<'_> {
     }
 
     fn eval(&self) -> Parsed {
-        let fails = |refusal| Ok(Command::Malformed { refusal, writes: false });
         let [script, count, rest @ ..] = self.args else { return fails(Refusal::Arguments) };
         let keys = match number(count).map(usize::try_from) {
             Err(refusal) => return fails(refusal),
@@ -114,7 +114,6 @@ impl CommandParser<'_> {
 
     /// Commands about the server.
     fn server(&self, node: &dyn Fn(&str) -> Option<ProcId>) -> Option<Parsed> {
-        let fails = |refusal| Ok(Command::Malformed { refusal, writes: false });
         Some(match self.name {
             "WAIT" | "WAITAOF" => self.wait().or_else(fails),
             "ROLE" => Ok(Command::Role),
@@ -142,7 +141,7 @@ impl CommandParser<'_> {
             "UNSUBSCRIBE" | "PUNSUBSCRIBE" => {
                 Ok(Command::Unsubscribe(texts(self.args), self.name == "PUNSUBSCRIBE"))
             }
-            "PUBLISH" => Ok(Command::Publish(self.key(), self.text(1))),
+            "PUBLISH" => Ok(Command::Publish(self.text(0), self.text(1))),
             "CONFIG" => self.config(),
             "SAVE" => Ok(Command::Save),
             "SHUTDOWN" => self.shutdown(),
@@ -185,7 +184,6 @@ impl CommandParser<'_> {
             "TRACKINGINFO",
             "UNBLOCK",
         ];
-        let fails = |refusal| Ok(Command::Malformed { refusal, writes: false });
         match (self.word(0).as_str(), self.args.len()) {
             ("PAUSE", 2 | 3) => {
                 let writes_only = match self.word(2).as_str() {
@@ -219,15 +217,11 @@ impl CommandParser<'_> {
             return Ok(Command::Rejected(Refusal::Arguments));
         }
         let mut settings = Vec::new();
-        for pair in pairs.chunks(2) {
-            let [name, value] = pair else { continue };
+        for [name, value] in pairs.as_chunks::<2>().0 {
             match setting(&name.to_ascii_lowercase(), value) {
                 None => return Err(format!("CONFIG SET {name} {value}")),
                 Some(Ok(setting)) => settings.extend(setting),
-                Some(Err(())) => {
-                    let refusal = Refusal::Setting;
-                    return Ok(Command::Malformed { refusal, writes: false });
-                }
+                Some(Err(())) => return fails(Refusal::Setting),
             }
         }
         Ok(Command::Configure(settings))

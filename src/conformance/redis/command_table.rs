@@ -9,12 +9,11 @@ use lockscope_core::systems::redis::Version;
 pub enum Known {
     /// The command is modelled, with this minimum and maximum argument count.
     Yes(usize, Option<usize>),
-    /// The real server has the command, but the simulated one does not.
+    /// The simulated server lacks the command. The real one has it, or may have it, because this
+    /// version's lists are incomplete.
     NotHere,
     /// This version does not have the command.
     No,
-    /// The command is not listed, and this version's lists are incomplete.
-    Unsure,
 }
 
 const ANY: Option<usize> = None;
@@ -179,11 +178,7 @@ pub fn known(name: &str, version: Version) -> Known {
         return if version.since(*redis, *valkey) { Known::NotHere } else { Known::No };
     }
     let old = !name.contains(' ') && !name.is_empty() && OTHERS.contains(&format!(" {name} "));
-    match version {
-        _ if old => Known::NotHere,
-        // The lists are complete only for 7.0.
-        Version::REDIS_7_0 => Known::No,
-        _ if name == NOBODY => Known::No,
-        _ => Known::Unsure,
-    }
+    // The lists are complete only for 7.0.
+    let is_absent = name == NOBODY || version == Version::REDIS_7_0 && !old;
+    if is_absent { Known::No } else { Known::NotHere }
 }

@@ -53,10 +53,6 @@ impl Protocol for RedisProtocol {
         self.connections.remove(&(client, server));
     }
 
-    fn dropped(&mut self, client: ProcId, server: ProcId) {
-        self.lost(client, server);
-    }
-
     fn is_connected(&self, client: ProcId, server: ProcId) -> bool {
         self.connections.contains(&(client, server))
     }

@@ -87,13 +87,17 @@ impl Terminal {
         Ok(printed.join("\n"))
     }
 
+    /// The server that listens on a port once it has been started.
+    fn server_on(&self, port: u16) -> Option<ProcId> {
+        self.ports.iter().position(|p| *p == port).map(|place| ProcId(place as u16))
+    }
+
     fn start(&mut self, port: u16) {
-        let Some(place) = self.ports.iter().position(|p| *p == port) else { return };
-        let server = ProcId(place as u16);
+        let Some(server) = self.server_on(port) else { return };
         if self.testbed.is_down(server) {
             self.testbed.strike(&lockscope_core::sim::Fault::Restart(server));
         }
-        self.up[place] = true;
+        self.up[usize::from(server.0)] = true;
         self.testbed.settle();
     }
 
@@ -103,21 +107,13 @@ impl Terminal {
             [flag, port, rest @ ..] if flag == "-p" => (number(port)?, rest),
             _ => (PORT, words),
         };
-        let refused = || {
+        let runs =
+            |server: &ProcId| self.up[usize::from(server.0)] && !self.testbed.is_down(*server);
+        let Some(server) = self.server_on(port).filter(runs) else {
             let at = format!("127.0.0.1:{port}");
-            Ok(Some(format!("Could not connect to Redis at {at}: Connection refused")))
+            return Ok(Some(format!("Could not connect to Redis at {at}: Connection refused")));
         };
-        let Some(place) = self.ports.iter().position(|p| *p == port) else { return refused() };
-        let server = ProcId(place as u16);
-        if !self.up[place] || self.testbed.is_down(server) {
-            return refused();
-        }
-        let ports = &self.ports;
-        let node = |port: &str| {
-            let port: u16 = port.parse().ok()?;
-            ports.iter().position(|p| *p == port).map(|place| ProcId(place as u16))
-        };
-        let command = parse(words, self.version, &node)?;
+        let command = parse(words, self.version, &|port| self.server_on(port.parse().ok()?))?;
         let request = send(&mut self.testbed, self.typist, server, command);
         let until = self.testbed.now().plus(PATIENCE);
         loop {

@@ -1,10 +1,12 @@
 //! Computes a Redlock library's decisions from the masters' replies.
 
+use std::collections::BTreeMap;
+
 use lockscope_core::sim::Micros;
 use lockscope_core::systems::redis::redlock::{drift, quorum, validity};
 use lockscope_core::systems::redis::{Command, Reply, Script, SetCondition};
 
-use super::answers::{RedlockDecision, ServerAnswer};
+use super::answers::ServerAnswer;
 use crate::compare::{StepOutcome, thousandths};
 use crate::fields::StepFields;
 use crate::testbed::span;
@@ -13,8 +15,6 @@ use crate::transcript::Step;
 /// One client's attempts on one lock.
 #[derive(Default, Debug)]
 struct Try {
-    client: String,
-    key: String,
     /// The value that the client asked the masters to set.
     value: Option<String>,
     /// When the client sent its first request.
@@ -25,18 +25,13 @@ struct Try {
     deleted: Vec<String>,
 }
 
-/// The attempts of all clients.
+/// The attempts of all clients, by client and key.
 #[derive(Default, Debug)]
-pub struct Tries(Vec<Try>);
+pub struct Tries(BTreeMap<(String, String), Try>);
 
 impl Tries {
     fn of(&mut self, client: &str, key: &str) -> &mut Try {
-        let place = self.0.iter().position(|t| t.client == client && t.key == key);
-        let place = place.unwrap_or_else(|| {
-            self.0.push(Try { client: client.into(), key: key.into(), ..Try::default() });
-            self.0.len() - 1
-        });
-        &mut self.0[place]
+        self.0.entry((client.into(), key.into())).or_default()
     }
 
     /// A client is about to send a command.
@@ -89,9 +84,7 @@ impl Tries {
         if step.name == "REDLOCK_RELEASED" {
             args.done()?;
             let of = std::mem::take(self.of(&step.client, key));
-            return Ok(StepOutcome::Answered(ServerAnswer::Decided(RedlockDecision::Release(
-                of.deleted.len(),
-            ))));
+            return Ok(StepOutcome::Answered(ServerAnswer::Release(of.deleted.len())));
         }
         let ttl = span(args.number("ttl_ms")?)?;
         let wanted = args.whole("quorum")?;
@@ -120,10 +113,6 @@ impl Tries {
         let left = validity(ttl, elapsed, allowed).filter(|_| enough);
         let why = if enough { "validity <= 0" } else { "no quorum" };
         let (validity_us, why) = (left.map(|left| left.0), left.is_none().then_some(why));
-        Ok(StepOutcome::Answered(ServerAnswer::Decided(RedlockDecision::Acquire {
-            votes,
-            validity_us,
-            why,
-        })))
+        Ok(StepOutcome::Answered(ServerAnswer::Acquire { votes, validity_us, why }))
     }
 }

@@ -3,7 +3,6 @@
 use lockscope_core::sim::{ProcId, Table};
 use serde_json::{Value, json};
 
-use super::answers::ServerAnswer;
 use super::kazoo::AppLog;
 use super::protocol::ZooKeeperProtocol;
 use super::raw_client::{connect, ping, seen, send};
@@ -55,7 +54,7 @@ impl Adapter for ZooKeeperProtocol {
     fn ask(
         runner: &mut Runner<'_, ZooKeeperProtocol>,
         step: &Step,
-    ) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+    ) -> Result<StepOutcome<Value>, NotModelled> {
         if step.client == "harness" {
             return herd::experiment(runner, step);
         }
@@ -87,7 +86,7 @@ impl Adapter for ZooKeeperProtocol {
         runner: &mut Runner<'_, ZooKeeperProtocol>,
         step: &Step,
         args: &StepFields<'_>,
-    ) -> Result<Option<StepOutcome<ServerAnswer>>, NotModelled> {
+    ) -> Result<Option<StepOutcome<Value>>, NotModelled> {
         Ok(Some(match step.name.as_str() {
             "ping" => {
                 let client = connection(runner, args)?;
@@ -100,9 +99,7 @@ impl Adapter for ZooKeeperProtocol {
                 let link = runner.protocol.links.get(&client).filter(|link| link.last.is_some());
                 let closed =
                     link.ok_or("the state of a socket that was never opened")?.closed_by_server;
-                StepOutcome::Answered(ServerAnswer(
-                    json!({ "type": "closed_by_server", "value": closed }),
-                ))
+                StepOutcome::Answered(json!({ "type": "closed_by_server", "value": closed }))
             }
             "wait_for_event" => {
                 let client = connection(runner, args)?;
@@ -125,9 +122,7 @@ impl Adapter for ZooKeeperProtocol {
                 let server = runner.node(Some(role(args.word("of")?)))?;
                 args.done()?;
                 match runner.protocol.roles.await_mode(&mut runner.testbed, server) {
-                    Some(mode) => StepOutcome::Answered(ServerAnswer(
-                        json!({ "type": "role", "value": mode }),
-                    )),
+                    Some(mode) => StepOutcome::Answered(json!({ "type": "role", "value": mode })),
                     None => StepOutcome::Failed("it knows no leader".into()),
                 }
             }
@@ -139,7 +134,7 @@ impl Adapter for ZooKeeperProtocol {
         runner: &mut Runner<'_, ZooKeeperProtocol>,
         step: &Step,
         change: &WorldChange,
-    ) -> Option<StepOutcome<ServerAnswer>> {
+    ) -> Option<StepOutcome<Value>> {
         match change {
             WorldChange::Restart(server) => {
                 let (roles, testbed) = (&runner.protocol.roles, &mut runner.testbed);
@@ -172,10 +167,7 @@ fn connection(
 }
 
 /// Waits for a new leader. With `followed`, checks that it followed the previous leader.
-fn new_leader(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
-    followed: bool,
-) -> StepOutcome<ServerAnswer> {
+fn new_leader(runner: &mut Runner<'_, ZooKeeperProtocol>, followed: bool) -> StepOutcome<Value> {
     let before = runner.protocol.roles.followers().to_vec();
     let elected = runner.wait_until(|runner| {
         let (roles, testbed) = (&mut runner.protocol.roles, &runner.testbed);
@@ -194,7 +186,7 @@ fn wait_for_event(
     runner: &mut Runner<'_, ZooKeeperProtocol>,
     client: ProcId,
     args: &StepFields<'_>,
-) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+) -> Result<StepOutcome<Value>, NotModelled> {
     let mut limits = Vec::new();
     for (name, bounds) in args.rest() {
         let whose = name.strip_prefix("elapsed_since_last_request_of_");
@@ -203,10 +195,8 @@ fn wait_for_event(
         let link = whose.and_then(|whose| runner.protocol.links.get(&whose));
         let asked = link.ok_or_else(|| args.wrong(name))?.asked;
         // Validate the bounds before waiting.
-        match is_within(bounds, 0) {
-            Ok(_) => limits.push((bounds, asked)),
-            Err(_) => return Err(args.wrong(name)),
-        }
+        is_within(bounds, 0).map_err(|_| args.wrong(name))?;
+        limits.push((bounds, asked));
     }
     if !runner.wait_until(|runner| runner.pending_pushes(client) > 0) {
         return Ok(StepOutcome::Failed("nothing arrived".into()));
@@ -226,7 +216,7 @@ fn wait_for_event(
 fn epochs(
     runner: &Runner<'_, ZooKeeperProtocol>,
     step: &Step,
-) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+) -> Result<StepOutcome<Value>, NotModelled> {
     let of = |side: &str| {
         let name = step.reply.get(side).and_then(|side| side.get("of")).and_then(Value::as_str);
         let name = name.ok_or_else(|| format!("epochs without `{side}`"))?;
@@ -235,10 +225,10 @@ fn epochs(
     };
     let (before, after) = (of("before")?, of("after")?);
     let describe = |(name, epoch, _): &(String, i128, i128)| json!({ "of": name, "epoch": i64::try_from(*epoch).unwrap_or(i64::MAX) });
-    Ok(StepOutcome::Answered(ServerAnswer(json!({
+    Ok(StepOutcome::Answered(json!({
         "type": "zxid_epochs",
         "before": describe(&before),
         "after": describe(&after),
         "low32_restarts": after.2 < before.2,
-    }))))
+    })))
 }

@@ -2,13 +2,9 @@
 //! ones.
 
 use lockscope_core::systems::zookeeper::{Change, CreateMode, Path, Reply, Request, Stat, Zxid};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::compare::{Difference, Symbols, another_type, is_within};
-
-/// A simulated result in the transcript format.
-#[derive(Clone, Debug)]
-pub struct ServerAnswer(pub Value);
 
 /// The result types in ZooKeeper transcripts: replies, counts and state checks.
 pub const FORMS: [&str; 9] = [
@@ -25,19 +21,19 @@ pub const FORMS: [&str; 9] = [
 
 /// Converts a reply. `zxid` is the server's last applied transaction. `before` counts the
 /// connection's watch events before the reply.
-pub fn answer(request: &Request, reply: &Reply, zxid: Zxid, before: usize) -> ServerAnswer {
+pub fn answer(request: &Request, reply: &Reply, zxid: Zxid, before: usize) -> Value {
     let mut said = body(request, reply);
     if !matches!(reply, Reply::Connected { .. } | Reply::Expired) {
-        said.insert("header_zxid".into(), json!(zxid.0));
+        said["header_zxid"] = zxid.0.into();
     }
     if before > 0 {
-        said.insert("events_before_reply".into(), json!(before));
+        said["events_before_reply"] = before.into();
     }
-    ServerAnswer(Value::Object(said))
+    said
 }
 
-fn body(request: &Request, reply: &Reply) -> Map<String, Value> {
-    let fields = match reply {
+fn body(request: &Request, reply: &Reply) -> Value {
+    match reply {
         Reply::Connected { session, timeout, .. } => json!({
             "type": "connected",
             "negotiated_timeout_ms": timeout.0 / 1_000,
@@ -71,10 +67,6 @@ fn body(request: &Request, reply: &Reply) -> Map<String, Value> {
         Reply::Multi(replies) => {
             json!({ "type": "ok", "results": results(request, replies) })
         }
-    };
-    match fields {
-        Value::Object(fields) => fields,
-        _ => Map::new(),
     }
 }
 
@@ -93,9 +85,9 @@ fn results(request: &Request, replies: &[Reply]) -> Vec<Value> {
     let one = |(part, reply): (&Request, &Reply)| {
         let mut fields = body(part, reply);
         if !matches!(reply, Reply::Error(_)) {
-            fields.insert("op".into(), json!(part_name(part)));
+            fields["op"] = part_name(part).into();
         }
-        Value::Object(fields)
+        fields
     };
     parts.iter().zip(replies).map(one).collect()
 }
@@ -132,22 +124,17 @@ fn stat(books: &Stat) -> Value {
 ///
 /// # Errors
 /// The values differ, or the recording is incomplete or has an unknown form.
-pub fn compare(
-    recorded: &Value,
-    said: &ServerAnswer,
-    symbols: &mut Symbols,
-) -> Result<(), Difference> {
-    let kind = |value: &Value| value.get("type").and_then(Value::as_str).map(String::from);
-    let wanted = kind(recorded).unwrap_or_default();
-    if Some(&wanted) != kind(&said.0).as_ref() {
-        return another_type(&wanted, &FORMS);
+pub fn compare(recorded: &Value, said: &Value, symbols: &mut Symbols) -> Result<(), Difference> {
+    let wanted = recorded["type"].as_str().unwrap_or_default();
+    if said["type"] != wanted {
+        return another_type(wanted, &FORMS);
     }
     if wanted == "error" && recorded.get("code").is_none() {
         return Err(Difference::NotModelled("an error without `code`".into()));
     }
-    let compared = same("an answer", recorded, &said.0, symbols);
+    let compared = same("an answer", recorded, said, symbols);
     let before = |value: &Value| value.get("events_before_reply").and_then(Value::as_u64);
-    if before(recorded).unwrap_or(0) != before(&said.0).unwrap_or(0) {
+    if before(recorded).unwrap_or(0) != before(said).unwrap_or(0) {
         return Err(Difference::Other);
     }
     compared
@@ -252,14 +239,4 @@ pub fn event(change: Change, path: &Path) -> Value {
         "path": path.as_str(),
         "event": change.name(),
     })
-}
-
-/// Formats a reply as readable text.
-pub fn describe(said: &ServerAnswer) -> String {
-    let Some(fields) = said.0.as_object() else { return said.0.to_string() };
-    let one = |(name, value): (&String, &Value)| match (name.as_str(), value) {
-        ("type", Value::String(kind)) => kind.clone(),
-        (_, value) => format!("{name} {value}"),
-    };
-    fields.iter().map(one).collect::<Vec<_>>().join(" ")
 }

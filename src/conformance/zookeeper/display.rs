@@ -5,12 +5,7 @@ use serde_json::{Map, Value};
 
 use super::roles::role;
 use crate::transcript::Step;
-use crate::value_text::{pairs, plain, quoted};
-
-/// The heading for a folder of recordings.
-pub fn heading(_system: &str, version: &str) -> String {
-    format!("{version}: names, errors, transactions, watches, sessions, ensembles")
-}
+use crate::value_text::{plain, quoted, rest};
 
 /// Formats a client's request. `None` if the step is not a ZooKeeper request.
 pub fn request_text(step: &Step) -> Option<String> {
@@ -30,17 +25,12 @@ pub fn request_text(step: &Step) -> Option<String> {
             format!("multi: {}", parts.collect::<Vec<_>>().join("; "))
         }
         "setWatches" => {
-            let of = |what: &str, name: &str| {
-                let paths = args.get(name).and_then(Value::as_array).filter(|all| !all.is_empty());
-                paths.map(|paths| {
-                    let paths: Vec<String> = paths.iter().map(plain).collect();
-                    format!(", {what} {}", paths.join(" "))
-                })
-            };
+            let [data, exist, child] = ["data", "exist", "child"].map(|kind| {
+                let paths = args.get(&format!("{kind}_watches"));
+                let paths = paths.filter(|all| all.as_array().is_some_and(|all| !all.is_empty()));
+                paths.map(|paths| format!(", {kind} {}", plain(paths))).unwrap_or_default()
+            });
             let seen = args.get("relative_zxid").map(plain).unwrap_or_default();
-            let data = of("data", "data_watches").unwrap_or_default();
-            let exist = of("exist", "exist_watches").unwrap_or_default();
-            let child = of("child", "child_watches").unwrap_or_default();
             format!("setWatches since {seen}{data}{exist}{child}")
         }
         "addWatch" => format!(
@@ -77,8 +67,6 @@ fn connect(args: &Map<String, Value>) -> String {
 
 /// A command with a path, as it is typed.
 fn command(name: &str, args: &Map<String, Value>) -> String {
-    let mut words: Vec<String> = Vec::new();
-    let watches = args.get("watch").and_then(Value::as_bool) == Some(true);
     let typed = match name {
         "setData" => "set",
         "getData" => "get -s",
@@ -88,7 +76,7 @@ fn command(name: &str, args: &Map<String, Value>) -> String {
         "create2" => "create",
         other => other,
     };
-    words.push(typed.into());
+    let mut words: Vec<String> = vec![typed.into()];
     let mode = args.get("mode").and_then(Value::as_str).unwrap_or_default();
     words.extend(match mode {
         "ephemeral" => vec!["-e".into()],
@@ -97,15 +85,11 @@ fn command(name: &str, args: &Map<String, Value>) -> String {
         "container" => vec!["-c".into()],
         _ => Vec::new(),
     });
-    if watches {
+    if args.get("watch").and_then(Value::as_bool) == Some(true) {
         words.push("-w".into());
     }
-    match args.get("version") {
-        Some(version) if version.as_i64() != Some(-1) => {
-            words.push("-v".into());
-            words.push(plain(version));
-        }
-        _ => {}
+    if let Some(version) = args.get("version").filter(|version| version.as_i64() != Some(-1)) {
+        words.extend(["-v".into(), plain(version)]);
     }
     for name in ["path", "data"] {
         words.extend(args.get(name).map(|value| quoted(&plain(value))));
@@ -191,11 +175,7 @@ pub fn event_text(event: &Value) -> Option<String> {
             let path = event.get("path").map(plain).unwrap_or_default();
             Some(format!("{what} {path}"))
         }
-        "client_log" => {
-            let mut fields = event.as_object().cloned().unwrap_or_default();
-            fields.remove("type");
-            Some(pairs(&fields))
-        }
+        "client_log" => Some(rest(event)),
         _ => None,
     }
 }

@@ -5,7 +5,6 @@ use lockscope_core::sim::{Micros, ProcId};
 use lockscope_core::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
 use serde_json::{Value, json};
 
-use super::answers::ServerAnswer;
 use super::protocol::{Push, ZooKeeperProtocol};
 use super::raw_client::send;
 use crate::compare::StepOutcome;
@@ -51,7 +50,7 @@ struct HerdClient {
 pub fn experiment(
     runner: &mut Runner<'_, ZooKeeperProtocol>,
     step: &Step,
-) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+) -> Result<StepOutcome<Value>, NotModelled> {
     if step.name != "herd_run" {
         return Err(format!("the experiment {}", step.name));
     }
@@ -107,12 +106,12 @@ pub fn experiment(
         let _ = call(runner, waiter, Request::CloseSession);
     }
     let per_release: Vec<usize> = counts.iter().map(|all| all.iter().sum()).collect();
-    Ok(StepOutcome::Answered(ServerAnswer(json!({
+    Ok(StepOutcome::Answered(json!({
         "type": "counts",
         "events_per_release": per_release,
         "total": per_release.iter().sum::<usize>(),
         "by_client_per_release": counts,
-    }))))
+    })))
 }
 
 /// Each client gets a session and a place in the queue.
@@ -120,7 +119,7 @@ fn gather(
     runner: &mut Runner<'_, ZooKeeperProtocol>,
     parent: &Path,
     count: u64,
-) -> Result<Vec<HerdClient>, StepOutcome<ServerAnswer>> {
+) -> Result<Vec<HerdClient>, StepOutcome<Value>> {
     // In an ensemble the experiment runs on the leader, which commits every change.
     let server = runner.node(Some("leader")).map_err(StepOutcome::Failed)?;
     let mut waiters = Vec::new();
@@ -135,7 +134,7 @@ fn gather(
             call(runner, &waiter, create(parent.clone(), CreateMode::Persistent))?;
         }
         let place = create(parent.child("lock-"), CreateMode::EphemeralSequential);
-        let ServerAnswer(created) = call(runner, &waiter, place)?;
+        let created = call(runner, &waiter, place)?;
         waiter.node = Path::new(created["path"].as_str().unwrap_or_default());
         waiters.push(waiter);
     }
@@ -153,7 +152,7 @@ fn watch(
     waiters: &[HerdClient],
     place: usize,
     watched: Watched,
-) -> Result<ServerAnswer, StepOutcome<ServerAnswer>> {
+) -> Result<Value, StepOutcome<Value>> {
     let request = match watched {
         Watched::Parent => Request::GetChildren { path: parent.clone(), watch: true, stat: false },
         Watched::Predecessor => {
@@ -167,7 +166,7 @@ fn call(
     runner: &mut Runner<'_, ZooKeeperProtocol>,
     waiter: &HerdClient,
     request: Request,
-) -> Result<ServerAnswer, StepOutcome<ServerAnswer>> {
+) -> Result<Value, StepOutcome<Value>> {
     let number = send(runner, waiter.client, waiter.server, request);
     match runner.wait(waiter.client, waiter.server, number, PATIENCE, false) {
         StepOutcome::Answered(said) => Ok(said),

@@ -55,7 +55,7 @@ pub enum AppCommand {
 }
 
 /// The library and its application.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 struct Kazoo {
     servers: usize,
     /// The index of the server that the client is connected or connecting to.
@@ -75,20 +75,7 @@ struct Kazoo {
 /// Creates a kazoo client and its log.
 pub fn client(name: &str, servers: usize) -> (Named, AppLog) {
     let app_log = AppLog::default();
-    let kazoo = Kazoo {
-        servers,
-        at: 0,
-        timeout: Micros::ZERO,
-        session: None,
-        seen: Zxid(0),
-        connected: false,
-        pinged: false,
-        timer: None,
-        works: false,
-        pending_create: None,
-        own: None,
-        app_log: app_log.clone(),
-    };
+    let kazoo = Kazoo { servers, app_log: app_log.clone(), ..Kazoo::default() };
     ((name.into(), Box::new(kazoo)), app_log)
 }
 

@@ -5,7 +5,6 @@ use lockscope_core::systems::Body;
 use lockscope_core::systems::zookeeper::Zxid;
 use serde_json::{Value, json};
 
-use super::answers::ServerAnswer;
 use super::kazoo::{AppCommand, AppEntries};
 use super::protocol::{Push, ZooKeeperProtocol};
 use super::requests;
@@ -31,7 +30,7 @@ pub fn call(
     runner: &mut Runner<'_, ZooKeeperProtocol>,
     client: ProcId,
     step: &Step,
-) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+) -> Result<StepOutcome<Value>, NotModelled> {
     if step.name != "kazoo.create" {
         return Err(step.name.clone());
     }
@@ -50,12 +49,12 @@ pub fn call(
     runner.testbed.settle();
     let entries = app_log.0.borrow();
     Ok(match &entries.created {
-        Some(Ok(path)) => StepOutcome::Answered(ServerAnswer(json!({
+        Some(Ok(path)) => StepOutcome::Answered(json!({
             "type": "ok", "path": path.as_str(), "states_so_far": entries.states,
-        }))),
-        Some(Err(code)) => StepOutcome::Answered(ServerAnswer(json!({
+        })),
+        Some(Err(code)) => StepOutcome::Answered(json!({
             "type": "error", "code": code.number(), "error": code.name(),
-        }))),
+        })),
         None => StepOutcome::Blocked,
     })
 }
@@ -71,7 +70,7 @@ pub fn suspended(runner: &Runner<'_, ZooKeeperProtocol>, client: ProcId) {
 pub fn resumed(runner: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId, step: &Step) {
     let name = runner.testbed.name(client).to_string();
     let Some(app_log) = runner.protocol.app_logs.get(&client).cloned() else { return };
-    if !step.events.iter().any(|e| e.client == name && text_of(&e.what) == "client_log") {
+    if !step.events.iter().any(|e| e.client == name && e.what["type"] == "client_log") {
         return;
     }
     let look = Body::new("wish", 0, AppCommand::Look);
@@ -86,8 +85,4 @@ pub fn resumed(runner: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId, step:
         "ops": ops,
     });
     runner.record_push(client, Push::Log(log));
-}
-
-fn text_of(what: &Value) -> &str {
-    what.get("type").and_then(Value::as_str).unwrap_or_default()
 }

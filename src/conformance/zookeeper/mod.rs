@@ -27,7 +27,9 @@ pub const SYSTEM: RecordedSystem = RecordedSystem {
     shell_client: "zkCli.sh",
     run_shell: zkcli::run_shell,
     version_text: |version| version.replace("zookeeper", "ZooKeeper"),
-    heading: display::heading,
+    heading: |_, version| {
+        format!("{version}: names, errors, transactions, watches, sessions, ensembles")
+    },
     request_text: display::request_text,
     reply_text: display::reply_text,
     event_text: display::event_text,

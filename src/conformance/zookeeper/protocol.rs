@@ -9,7 +9,6 @@ use lockscope_core::systems::zookeeper::{
 };
 use serde_json::Value;
 
-use super::answers::ServerAnswer;
 use super::kazoo::AppLog;
 use super::roles::{Roles, role};
 use super::{answers, requests};
@@ -18,6 +17,7 @@ use crate::fields::StepFields;
 use crate::protocol::{Decoded, Protocol};
 use crate::testbed::Testbed;
 use crate::transcript::{NotModelled, RecordedEvent, Step, Transcript};
+use crate::value_text::describe_value;
 
 /// A push message to a client.
 #[derive(Clone, Debug)]
@@ -58,7 +58,7 @@ pub struct ZooKeeperProtocol {
 impl Protocol for ZooKeeperProtocol {
     type Reply = (Rc<Reply>, Zxid);
     type Push = Push;
-    type Answer = ServerAnswer;
+    type Answer = Value;
 
     /// A reply is immediate unless it waits for another server.
     const SETTLE: Micros = Micros::from_millis(20);
@@ -80,12 +80,7 @@ impl Protocol for ZooKeeperProtocol {
         Body::new("close", 0, Packet::Close)
     }
 
-    fn on_reply(
-        &mut self,
-        request: u64,
-        (reply, zxid): Self::Reply,
-        before: usize,
-    ) -> ServerAnswer {
+    fn on_reply(&mut self, request: u64, (reply, zxid): Self::Reply, before: usize) -> Value {
         let Some((client, asked)) = self.asked.remove(&request) else {
             return answers::answer(&Request::Ping, &reply, zxid, before);
         };
@@ -132,7 +127,7 @@ impl Protocol for ZooKeeperProtocol {
     }
 
     fn changes_nothing(&self, step: &Step) -> bool {
-        requests::changes_nothing(&step.name)
+        requests::LOOKS.contains(&step.name.as_str())
     }
 
     fn any_order(transcript: &Transcript, step: &Step) -> bool {
@@ -146,11 +141,7 @@ impl Protocol for ZooKeeperProtocol {
         })
     }
 
-    fn compare(
-        recorded: &Value,
-        said: &ServerAnswer,
-        symbols: &mut Symbols,
-    ) -> Result<(), Difference> {
+    fn compare(recorded: &Value, said: &Value, symbols: &mut Symbols) -> Result<(), Difference> {
         answers::compare(recorded, said, symbols)
     }
 
@@ -159,26 +150,25 @@ impl Protocol for ZooKeeperProtocol {
         push: &Push,
         symbols: &mut Symbols,
     ) -> Result<(), Difference> {
-        match push {
-            Push::Watch(change, path) => {
-                answers::same("an event", &event.what, &answers::event(*change, path), symbols)
-            }
-            Push::Log(log) => answers::same("an event", &event.what, log, symbols),
-        }
+        let said = match push {
+            Push::Watch(change, path) => &answers::event(*change, path),
+            Push::Log(log) => log,
+        };
+        answers::same("an event", &event.what, said, symbols)
     }
 
     fn function(name: &str, value: i128) -> Option<i128> {
         (name == "epoch").then_some(value >> 32)
     }
 
-    fn describe(said: &ServerAnswer) -> String {
-        answers::describe(said)
+    fn describe(said: &Value) -> String {
+        describe_value(said)
     }
 
     fn describe_push(push: &Push) -> String {
         match push {
             Push::Watch(change, path) => format!("{} {}", change.name(), path.as_str()),
-            Push::Log(log) => answers::describe(&ServerAnswer(log.clone())),
+            Push::Log(log) => describe_value(log),
         }
     }
 }

@@ -7,7 +7,6 @@ use lockscope_core::systems::Body;
 use lockscope_core::systems::zookeeper::{Packet, Password, Request, SessionId, Zxid};
 use serde_json::Value;
 
-use super::answers::ServerAnswer;
 use super::protocol::ZooKeeperProtocol;
 use crate::compare::StepOutcome;
 use crate::fields::StepFields;
@@ -39,7 +38,7 @@ pub fn connect(
     runner: &mut Runner<'_, ZooKeeperProtocol>,
     client: ProcId,
     step: &Step,
-) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+) -> Result<StepOutcome<Value>, NotModelled> {
     let args = StepFields::new(&step.name, &step.args);
     // A negative timeout is clamped like zero.
     let timeout = span(args.number("timeout_ms")?.max(0))?;
@@ -125,10 +124,7 @@ pub fn seen(runner: &Runner<'_, ZooKeeperProtocol>, said: &Value) -> Result<Zxid
 }
 
 /// Pings the client's server and waits for the reply.
-pub fn ping(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
-    client: ProcId,
-) -> StepOutcome<ServerAnswer> {
+pub fn ping(runner: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId) -> StepOutcome<Value> {
     let Some(server) = runner.protocol.links.get(&client).and_then(|link| link.server) else {
         return StepOutcome::ConnectionClosed;
     };

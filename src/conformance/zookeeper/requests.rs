@@ -10,7 +10,7 @@ use crate::fields::StepFields;
 use crate::transcript::NotModelled;
 
 /// Operations that are not modelled, and that change neither a server nor a session.
-const LOOKS: [&str; 12] = [
+pub const LOOKS: [&str; 12] = [
     "getACL",
     "getAllChildrenNumber",
     "getEphemerals",
@@ -24,11 +24,6 @@ const LOOKS: [&str; 12] = [
     "wchs",
     "conf",
 ];
-
-/// Whether an operation that is not modelled is known to change nothing.
-pub fn changes_nothing(name: &str) -> bool {
-    LOOKS.contains(&name)
-}
 
 /// Parses any client operation except `connect`. `seen` parses the last seen zxid of a
 /// `setWatches`.
@@ -79,7 +74,8 @@ fn change(args: &StepFields<'_>) -> Result<Request, NotModelled> {
             };
             // A container has an operation of its own, which always answers with the stat.
             let stat = args.of() == "create2" || mode == CreateMode::Container;
-            Request::Create { path: path(args)?, data: data(args)?, mode, stat }
+            let (path, data) = (path(args)?, args.text("data")?.unwrap_or_default().into());
+            Request::Create { path, data, mode, stat }
         }
         "delete" => Request::Delete { path: path(args)?, version: version(args)? },
         "setData" => Request::SetData {
@@ -141,11 +137,6 @@ fn path(args: &StepFields<'_>) -> Result<Path, NotModelled> {
 /// The watched paths of one kind, if the recording lists them.
 fn paths(args: &StepFields<'_>, name: &str) -> Result<Option<Rc<[Path]>>, NotModelled> {
     Ok(args.texts(name)?.map(|paths| paths.into_iter().map(Path::new).collect()))
-}
-
-/// A create's data, empty by default.
-fn data(args: &StepFields<'_>) -> Result<Rc<str>, NotModelled> {
-    Ok(args.text("data")?.unwrap_or_default().into())
 }
 
 /// The expected version. `None` means any version, like −1 in the wire protocol.

@@ -80,12 +80,9 @@ impl Roles {
     pub fn elected(&mut self, testbed: &Testbed) -> bool {
         let alive = self.alive(testbed);
         let before = self.leader;
-        let leads = |s: &&ProcId| Some(**s) != before && self.mode(**s) == Some("leader");
-        if !alive.iter().any(|server| leads(&server)) {
-            return false;
-        }
-        let rest = alive.iter().filter(|server| Some(**server) != before);
-        if rest.clone().any(|server| self.mode(*server).is_none()) {
+        let others = alive.iter().filter(|server| Some(**server) != before);
+        let modes = Vec::from_iter(others.map(|server| self.mode(*server)));
+        if !modes.contains(&Some("leader")) || modes.contains(&None) {
             return false;
         }
         self.old_leader = before;

@@ -113,16 +113,13 @@ impl LocalSetup {
         Ok(())
     }
 
-    fn client(&self, place: usize) -> Result<ProcId, NotModelled> {
-        self.testbed.find(&terminal_name(place)).ok_or_else(|| terminal_name(place))
-    }
-
     /// Sends a request, and waits for its answer.
     fn ask(&mut self, place: usize, request: Request) -> Result<Rc<Reply>, NotModelled> {
-        let (client, server) = (self.client(place)?, ProcId(0));
+        let client =
+            self.testbed.find(&terminal_name(place)).ok_or_else(|| terminal_name(place))?;
         let number = self.testbed.next_request();
         let body = Body::new(request.name(), number, Packet::Ask(request.into()));
-        self.testbed.send(client, server, body);
+        self.testbed.send(client, ProcId(0), body);
         let until = self.testbed.now().plus(PATIENCE);
         loop {
             let more = self.testbed.step_until(until);
@@ -164,15 +161,12 @@ impl LocalSetup {
     /// Runs a `zkCli.sh` command.
     fn command(&mut self, argv: &Argv) -> Result<String, NotModelled> {
         let place = self.front;
-        let (request, options) = match read(argv)? {
-            Some(read) => read,
-            None => {
-                self.ask(place, Request::CloseSession)?;
-                let quit = Terminal::default();
-                let mut news = std::mem::replace(&mut self.terminals[place], quit).news;
-                news.push("WATCHER::\n\nWatchedEvent state:Closed type:None path:null".to_string());
-                return Ok(news.join("\n"));
-            }
+        let Some((request, options)) = read(argv)? else {
+            self.ask(place, Request::CloseSession)?;
+            let quit = Terminal::default();
+            let mut news = std::mem::replace(&mut self.terminals[place], quit).news;
+            news.push("WATCHER::\n\nWatchedEvent state:Closed type:None path:null".to_string());
+            return Ok(news.join("\n"));
         };
         let reply = self.ask(place, request.clone())?;
         let mut lines = std::mem::take(&mut self.terminals[place].news);
