@@ -1,8 +1,10 @@
 //! What reading an author's folder has found. `check`, `serve` and `build` all report this.
 
 use lockscope_lesson::sandbox::SANDBOX;
-use lockscope_lesson::{Draft, Lesson, Located};
+use lockscope_lesson::{Draft, Lesson};
 use lockscope_problem::ProblemFile;
+
+use crate::folder::complaint;
 
 /// The mistakes in a folder, and the files whose claims are still to be tested.
 #[derive(Default)]
@@ -61,9 +63,4 @@ impl Findings {
         let warnings = self.keep(result).unwrap_or_default();
         self.warnings.extend(warnings.lines().map(String::from));
     }
-}
-
-/// The errors of a file, one to a line.
-pub fn complaint(file: &str, errors: &[Located]) -> String {
-    Vec::from_iter(errors.iter().map(|error| format!("{file}:{error}"))).join("\n")
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use lockscope_lesson::{self as lesson, Draft, FileKind, input};
+use lockscope_lesson::{self as lesson, Draft, FileKind, Lesson, Located, input};
 use lockscope_problem::{Problem, ProblemFile};
 
 use super::files::{Files, about};
@@ -110,6 +110,11 @@ impl Folder {
         draft.map_err(|why| format!("{}: {why}", self.shown(name)))
     }
 
+    /// Parses a scenario. It has no story, so it only has to run.
+    pub(crate) fn scenario(&self, name: &str) -> Result<Lesson, String> {
+        self.draft(name)?.runnable().map_err(|errors| complaint(&self.shown(name), &errors))
+    }
+
     /// The problem files in `problems/`, in the order of their names.
     ///
     /// # Errors
@@ -201,9 +206,7 @@ impl Folder {
     pub fn problem(&self, name: &str) -> Result<ProblemFile, String> {
         let shown = self.shown(name);
         let text = self.text(name)?.ok_or_else(|| format!("{shown}: there is no such file"))?;
-        ProblemFile::read(name, text.as_bytes()).map_err(|errors| {
-            Vec::from_iter(errors.iter().map(|error| format!("{shown}:{error}"))).join("\n")
-        })
+        ProblemFile::read(name, text.as_bytes()).map_err(|errors| complaint(&shown, &errors))
     }
 
     /// All problems in the order of their numbers, without their solutions.
@@ -268,6 +271,11 @@ impl Folder {
         let text = bytes.and_then(|bytes| bytes.map(text).transpose());
         text.map_err(|why| format!("{}: {why}", self.shown(name)))
     }
+}
+
+/// The errors of a file, one to a line.
+pub(crate) fn complaint(file: &str, errors: &[Located]) -> String {
+    Vec::from_iter(errors.iter().map(|error| format!("{file}:{error}"))).join("\n")
 }
 
 pub(crate) fn is_toml(name: &str) -> bool {

@@ -6,7 +6,7 @@ use lockscope_lesson::{FileKind, Lesson, has_only_scenarios};
 use lockscope_playground::{Mode, Play, Playground, check};
 
 use super::files::Files;
-use super::findings::{Findings, complaint};
+use super::findings::Findings;
 use super::folder::{Folder, PLAYGROUND};
 use super::puzzles;
 
@@ -48,7 +48,7 @@ fn read(
     let file = if is_addition(folder, name) {
         read_addition(folder, name, built_in, warnings)?
     } else {
-        let mut file = Playground::of(runnable(folder, name)?);
+        let mut file = Playground::of(folder.scenario(name)?);
         check(&file.lesson).map_err(|why| folder.blame(name, &why))?;
         warnings.extend(add_scenarios(&mut file, folder, name)?);
         file
@@ -66,7 +66,7 @@ fn read_addition(
     built_in: &Folder,
     warnings: &mut Vec<String>,
 ) -> Result<Playground, String> {
-    let mut file = Playground::of(runnable(built_in, PLAYGROUND)?);
+    let mut file = Playground::of(built_in.scenario(PLAYGROUND)?);
     add_scenarios(&mut file, built_in, PLAYGROUND)?;
     let newest = file.lesson.edition;
     let mistake = match add_scenarios(&mut file, folder, name) {
@@ -92,7 +92,7 @@ fn read_addition(
 /// The newest built-in edition below `limit` on which the scenarios in `text` pass.
 fn edition_passed(text: &str, built_in: &Folder, limit: u32) -> Option<u32> {
     (OLDEST_FALLBACK..limit).rev().find(|edition| {
-        let tabs = runnable(built_in, &earlier_name(*edition));
+        let tabs = built_in.scenario(&earlier_name(*edition));
         tabs.is_ok_and(|tabs| Playground::of(tabs).add_scenarios(text).is_ok())
     })
 }
@@ -107,7 +107,7 @@ fn earlier_edition(folder: &Folder, edition: u32) -> Result<Option<Playground>, 
     if folder.text(&name)?.is_none() {
         return Ok(None);
     }
-    let mut file = Playground::of(runnable(folder, &name)?);
+    let mut file = Playground::of(folder.scenario(&name)?);
     file.lesson.edition = edition;
     add_scenarios(&mut file, folder, &name)?;
     Ok(Some(file))
@@ -119,10 +119,10 @@ fn earlier_edition(folder: &Folder, edition: u32) -> Result<Option<Playground>, 
 /// # Errors
 /// The file cannot be parsed, or a scenario cannot be started.
 pub fn runs_of_scenarios(text: &str, built_in: &Folder) -> Result<(Lesson, Vec<String>), String> {
-    let newest = runnable(built_in, PLAYGROUND)?;
+    let newest = built_in.scenario(PLAYGROUND)?;
     let passes = Playground::of(newest.clone()).add_scenarios(text).is_ok();
     let tabs = match (!passes).then(|| edition_passed(text, built_in, newest.edition)).flatten() {
-        Some(edition) => runnable(built_in, &earlier_name(edition))?,
+        Some(edition) => built_in.scenario(&earlier_name(edition))?,
         None => newest,
     };
     Playground::of(tabs).runs_of_scenarios(text)
@@ -157,10 +157,6 @@ fn add_scenarios(
     let named = |message: String| folder.blame(name, &message);
     let warnings = file.add_scenarios(&folder.text(name)?.unwrap_or_default()).map_err(named)?;
     Ok(warnings.into_iter().map(named).collect())
-}
-
-fn runnable(folder: &Folder, name: &str) -> Result<Lesson, String> {
-    folder.draft(name)?.runnable().map_err(|errors| complaint(&folder.shown(name), &errors))
 }
 
 /// Packs the playground's earlier editions, so that old links still open the same runs. If `own`

@@ -7,7 +7,7 @@ use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_lesson::{self as lesson, FileKind, Lesson};
 
 use super::files::Files;
-use super::findings::{Findings, complaint};
+use super::findings::Findings;
 use super::folder::Folder;
 use crate::pages::Tool;
 use crate::pages::tools::{self, Advisor, Answers, CHEAT_SHEET, Interview, MODEL_ANSWERS, Plan};
@@ -94,7 +94,7 @@ pub fn add(
     if let Some(sandbox) = sandbox.clone() {
         all.push(Tool::Sandbox);
         files.insert(format!("lessons/{SANDBOX}.json"), lesson::pack(&sandbox).into());
-        unwritten.add(Tool::Sandbox.page(), move |shell| Ok(tools::sandbox_page(&sandbox, shell)));
+        unwritten.add(Tool::Sandbox.page(), move |shell| Ok(tools::scenario_page(&sandbox, shell)));
     }
     Ok(Tools { all, room, advisor, sandbox, designs })
 }
@@ -166,7 +166,7 @@ impl<T> ToolFile<T> {
 fn sandbox(folders: &[&Folder]) -> Result<Option<Lesson>, String> {
     let name = "sandbox.toml";
     let Some(folder) = find(folders, name)? else { return Ok(None) };
-    let mut sandbox = scenario(folder, name)?;
+    let mut sandbox = folder.scenario(name)?;
     sandbox.id = SANDBOX.into();
     Ok(Some(sandbox))
 }
@@ -180,14 +180,9 @@ fn designs(folders: &[&Folder]) -> Result<Vec<Lesson>, String> {
         }
         for name in folder.list()?.others {
             if name.starts_with(DESIGNS) && name.rsplit('.').next() == Some("toml") {
-                designs.insert(name.clone(), scenario(folder, &name)?);
+                designs.insert(name.clone(), folder.scenario(&name)?);
             }
         }
     }
     Ok(designs.into_values().collect())
-}
-
-/// A scenario has no story, so it only has to run.
-pub fn scenario(folder: &Folder, name: &str) -> Result<Lesson, String> {
-    folder.draft(name)?.runnable().map_err(|errors| complaint(&folder.shown(name), &errors))
 }

@@ -7,7 +7,6 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use crate::folder::Folder;
-use crate::tools::scenario;
 
 /// The folders of the two articles. Each has a `text.toml` and a `figures.toml`.
 pub const FIRST: &str = "article/";
@@ -243,5 +242,5 @@ fn parse<T: DeserializeOwned>(folder: &Folder, name: &str) -> Result<T, String> 
 
 pub fn scenarios(folder: &Folder) -> Result<Vec<Lesson>, String> {
     let files = folder.list()?.others.into_iter().filter(|name| name.starts_with(RUNS));
-    files.map(|name| scenario(folder, &name)).collect()
+    files.map(|name| folder.scenario(&name)).collect()
 }

@@ -10,7 +10,7 @@ use serde_json::json;
 use super::file::{Idea, Mistake, QuizFile, Template};
 use super::instance::{Instance, empty_round, instances, newest_edition_of};
 use crate::files::Files;
-use crate::folder::{Folder, QUIZ_FILE};
+use crate::folder::{Folder, QUIZ_FILE, complaint};
 use crate::pages::tools::scenario_page;
 use crate::parallel;
 use crate::unwritten::Unwritten;
@@ -56,9 +56,14 @@ impl Bank {
         for (index, folder) in folders.iter().enumerate().rev() {
             let Some(source) = source_of(folder)? else { continue };
             let place = folder.shown(QUIZ_FILE);
+            let mut doubts = Vec::new();
+            let mistakes = bank.add_file(&source, lessons, &mut doubts);
             if index == 0 {
-                bank.add_own_file(&source, &place, lessons, warnings)?;
-            } else if !bank.add_file(&source, lessons, &mut Vec::new()).is_empty() {
+                warnings.extend(doubts.iter().map(|doubt| format!("{place}:{doubt}")));
+                if !mistakes.is_empty() {
+                    return Err(complaint(&place, &mistakes));
+                }
+            } else if !mistakes.is_empty() {
                 warnings.push(format!(
                     "The site leaves out some of {place}, because one of your ids hides what it needs."
                 ));
@@ -69,26 +74,6 @@ impl Bank {
             bank.templates.clear();
         }
         Ok(bank)
-    }
-
-    /// Adds the author's quiz, and fails if it has any mistake. `place` is the file's name in
-    /// messages.
-    fn add_own_file(
-        &mut self,
-        source: &str,
-        place: &str,
-        lessons: &[Lesson],
-        warnings: &mut Vec<String>,
-    ) -> Result<(), String> {
-        let mut doubts = Vec::new();
-        let mistakes = self.add_file(source, lessons, &mut doubts);
-        let located = |mistake: &Located| format!("{place}:{mistake}");
-        warnings.extend(doubts.iter().map(located));
-        if mistakes.is_empty() {
-            Ok(())
-        } else {
-            Err(Vec::from_iter(mistakes.iter().map(located)).join("\n"))
-        }
     }
 
     /// Adds what is sound, and returns the mistakes of the rest.
