@@ -4,6 +4,7 @@
 use lockscope_diagram::Element;
 use lockscope_lesson::{Card, Class, Lesson, misconception};
 
+use super::markup::{details, headed_table, row_heading, section};
 use super::prose::{plain, tag, text_tag};
 
 const CARDS: &str = "Cards to sort";
@@ -26,22 +27,14 @@ pub fn to_cut(lesson: &Lesson) -> Option<Element> {
         };
         tag("li", "cut", [text_tag("p", "", &card.text), tag("p", "sure", TRAYS.map(tick))])
     };
-    let page = tag(
-        "section",
-        "leaf",
-        [
-            text_tag("h2", "", CARDS),
-            text_tag("p", "quiet", CARDS_NOTE),
-            tag("ol", "cuts", lesson.cards.iter().map(card)),
-        ],
-    );
+    let cards = tag("ol", "cuts", lesson.cards.iter().map(card));
+    let page = section("leaf", CARDS, [text_tag("p", "quiet", CARDS_NOTE), cards]);
     (!lesson.cards.is_empty()).then_some(page)
 }
 
 /// The answer page, which gives each card's tray.
 pub fn sorted(lesson: &Lesson) -> Option<Element> {
-    let section = |table| tag("section", "leaf decided", [text_tag("h2", "", CARDS_SORTED), table]);
-    table(lesson).map(section)
+    table(lesson).map(|table| section("leaf decided", CARDS_SORTED, [table]))
 }
 
 /// A table of the cards, each with its tray and the reason.
@@ -50,13 +43,10 @@ pub fn table(lesson: &Lesson) -> Option<Element> {
         let title = lesson.variant(&card.variant.text).map_or("", |v| v.title.as_str());
         let why = [text_tag("p", "", &card.text), text_tag("p", "quiet", &card.why)];
         let tray = text_tag("td", "", tray_name(card.tray));
-        let name = text_tag("th", "", title).with("scope", "row");
-        tag("tr", "", [name, tray, tag("td", "", why)])
+        tag("tr", "", [row_heading(title), tray, tag("td", "", why)])
     };
-    let head = CARDS_HEAD.map(|w| text_tag("th", "", w).with("scope", "col"));
-    let head = tag("thead", "", [tag("tr", "", head)]);
-    let body = tag("tbody", "", lesson.cards.iter().map(row));
-    (!lesson.cards.is_empty()).then(|| tag("table", "events trays-table", [head, body]))
+    let rows = lesson.cards.iter().map(row);
+    (!lesson.cards.is_empty()).then(|| headed_table("events trays-table", &CARDS_HEAD, rows))
 }
 
 /// The misconceptions that lead learners to the wrong tray, each listed once.
@@ -74,20 +64,12 @@ pub fn tempting(lesson: &Lesson) -> Option<Element> {
 /// The cards for a static page, each with a collapsed answer.
 pub fn to_unfold(lesson: &Lesson) -> Option<Element> {
     let card = |card: &Card| {
-        let answer = tag(
-            "details",
-            "",
-            [
-                text_tag("summary", "", SHOW_ANSWER),
-                tag("p", "", [text_tag("strong", "", tray_name(card.tray))]),
-                text_tag("p", "", &card.why),
-            ],
-        );
+        let tray = tag("p", "", [text_tag("strong", "", tray_name(card.tray))]);
+        let answer = details("", SHOW_ANSWER, [tray, text_tag("p", "", &card.why)]);
         tag("li", "asked", [text_tag("p", "question", &card.text), answer])
     };
     let list = tag("ol", "questions", lesson.cards.iter().map(card));
-    let note = text_tag("p", "quiet", CARDS_NOTE);
-    let page = tag("section", "screen", [text_tag("h2", "", CARDS), note, list]);
+    let page = section("screen", CARDS, [text_tag("p", "quiet", CARDS_NOTE), list]);
     (!lesson.cards.is_empty()).then_some(page)
 }
 

@@ -4,6 +4,7 @@
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_lesson::{DebatePoint, Lesson, PointRun};
 
+use super::markup::headed_table;
 use super::prose::plain;
 
 const RUNS: &str = "What the runs show";
@@ -50,8 +51,7 @@ pub fn claims_table(lesson: &Lesson, link: &dyn Fn(&Exchange<'_>) -> Element) ->
         });
         rows.push(tag("tr", "", cells));
     }
-    let head = tag("tr", "", headings.map(|words| text_tag("th", "", words).with("scope", "col")));
-    let table = tag("table", "", [tag("thead", "", [head]), tag("tbody", "", rows)]);
+    let table = headed_table("", &headings.each_ref().map(String::as_str), rows);
     let checkbox = Element::new("input").with("type", "checkbox");
     let switch = tag("label", "", [checkbox, plain("Show the arguments in full")]);
     tag("div", "debate-table", [switch, table])

@@ -4,6 +4,7 @@
 use lockscope_diagram::Element;
 use lockscope_lesson::{DebatePoint, Lesson, PointRun, RunOutcome};
 
+use super::markup::{headed_table, row_heading, section};
 use super::prose::{Prose, address, plain, run_link, tag, text_tag};
 
 const DEBATE: &str = "The debate, claim by claim";
@@ -46,8 +47,7 @@ pub fn debate(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
 
 /// The debate on a sheet, with its heading.
 pub fn debated(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
-    let title = || text_tag("h2", "", DEBATE);
-    debate(lesson, ways).map(|body| tag("section", leaf(ways, "leaf"), [title(), body]))
+    debate(lesson, ways).map(|body| section(leaf(ways, "leaf"), DEBATE, [body]))
 }
 
 /// A section's CSS class: a separate page on paper, part of the normal flow on screen.
@@ -65,7 +65,8 @@ impl DebateSheet<'_> {
         for (index, point) in lesson.debate.iter().enumerate().filter(|(_, p)| p.by == opens) {
             let replies = lesson.replies(&point.id).into_iter().map(|(number, reply)| {
                 if told.contains(&reply.id.as_str()) {
-                    return text_tag("p", "quiet", answered_above(&reply.id, &reply.title));
+                    let note = format!("{} also answers this claim: {}.", reply.id, reply.title);
+                    return text_tag("p", "quiet", note);
                 }
                 told.push(&reply.id);
                 self.point(number, reply)
@@ -83,9 +84,7 @@ impl DebateSheet<'_> {
             rows.push(tag("tr", "", [cell(nothing), cell(self.point(index, point))]));
         }
         let other = lesson.debate.iter().find(|p| p.by != opens).map_or("", |p| p.by.as_str());
-        let head = [opens, other].map(|w| text_tag("th", "", w).with("scope", "col"));
-        tag("table", "events claims", [tag("thead", "", [tag("tr", "", head)])])
-            .holding([tag("tbody", "", rows)])
+        headed_table("events claims", &[opens, other], rows)
     }
 
     fn point(&self, index: usize, point: &DebatePoint) -> Element {
@@ -145,13 +144,12 @@ impl DebateSheet<'_> {
             cell(tag("div", "", [word, plain(" "), self.way(variant, None)]))
         };
         let row = |ruling: &lockscope_lesson::Ruling| {
-            let when = text_tag("th", "", &ruling.when).with("scope", "row");
+            let when = row_heading(&ruling.when);
             let (wrong, wasteful) = (came(&ruling.correctness.text), came(&ruling.efficiency.text));
             tag("tr", "", [when, wrong, wasteful, text_tag("td", "", &ruling.says)])
         };
-        let head = RULINGS_HEAD.map(|w| text_tag("th", "", w).with("scope", "col"));
-        let table = tag("table", "events rulings", [tag("thead", "", [tag("tr", "", head)])])
-            .holding([tag("tbody", "", self.lesson.rulings.iter().map(row))]);
+        let table =
+            headed_table("events rulings", &RULINGS_HEAD, self.lesson.rulings.iter().map(row));
         let title = text_tag("h3", "", RULINGS);
         (!self.lesson.rulings.is_empty()).then(|| tag("div", "ruled", [title, table]))
     }
@@ -172,7 +170,7 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
         designs.push((defence.title.clone(), (0..count).map(|i| i == index).collect()));
     }
     let without = lesson.defences.get(needed).map_or("", |d| d.title.as_str());
-    designs.push((all_but(without), (0..count).map(|i| i != needed).collect()));
+    designs.push((format!("All but “{without}”"), (0..count).map(|i| i != needed).collect()));
     designs.push((ALL_DEFENCES.to_string(), vec![true; count]));
     let row = |(name, design): &(String, Vec<bool>)| {
         let outcomes: Vec<RunOutcome> = pin
@@ -182,50 +180,23 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
             .collect();
         let stays = !outcomes.iter().any(RunOutcome::harmed);
         let cells = outcomes.iter().map(|o| text_tag("td", "", withstood(o)));
-        let label = tag("td", "", [text_tag("strong", "", label_fate(stays))]);
-        tag("tr", "", [text_tag("th", "", name).with("scope", "row")])
-            .holding(cells)
-            .holding([label])
+        let label =
+            tag("td", "", [text_tag("strong", "", if stays { "stays" } else { "falls off" })]);
+        tag("tr", "", [row_heading(name)]).holding(cells).holding([label])
     };
-    let title = |attack: &lockscope_lesson::SourceText| {
-        let title = lesson.variant(&attack.text).map_or("", |v| v.title.as_str());
-        text_tag("th", "", title).with("scope", "col")
-    };
-    let head = tag("tr", "", [text_tag("th", "", DESIGN).with("scope", "col")])
-        .holding(pin.attacks.iter().map(title))
-        .holding([text_tag("th", "", label_named(&pin.label)).with("scope", "col")]);
-    let table = tag("table", "events pinned", [tag("thead", "", [head])]).holding([tag(
-        "tbody",
-        "",
-        designs.iter().map(row),
-    )]);
-    let note = text_tag("p", "quiet", pinned_note(pin.attacks.len()));
-    let heading = text_tag("h2", "", PINNED);
-    Some(tag("section", leaf(ways, "leaf decided"), [heading, note, table]))
-}
-
-fn answered_above(id: &str, title: &str) -> String {
-    format!("{id} also answers this claim: {title}.")
-}
-
-fn all_but(defence: &str) -> String {
-    format!("All but “{defence}”")
-}
-
-fn label_named(label: &str) -> String {
-    format!("The label “{label}”")
-}
-
-fn pinned_note(attacks: usize) -> String {
-    format!(
-        "Each design faces {attacks} attacks. A design that survives these attacks might still fail \
-         under other attacks."
-    )
-}
-
-/// The text that says whether a design keeps its label.
-const fn label_fate(stays: bool) -> &'static str {
-    if stays { "stays" } else { "falls off" }
+    let label = format!("The label “{}”", pin.label);
+    let mut columns = vec![DESIGN];
+    for attack in &pin.attacks {
+        columns.push(lesson.variant(&attack.text).map_or("", |v| v.title.as_str()));
+    }
+    columns.push(&label);
+    let table = headed_table("events pinned", &columns, designs.iter().map(row));
+    let note = format!(
+        "Each design faces {} attacks. A design that survives these attacks might still fail \
+         under other attacks.",
+        pin.attacks.len()
+    );
+    Some(section(leaf(ways, "leaf decided"), PINNED, [text_tag("p", "quiet", note), table]))
 }
 
 /// A run's outcome in a few words.

@@ -7,6 +7,7 @@ use lockscope_diagram::{Element, Picture, Still, still};
 use lockscope_lesson::{Beat, Block, Lesson};
 use lockscope_narrate as narrate;
 
+use super::markup::headed_table;
 use super::prose::{Prose, address, plain, run_link, tag, text_tag};
 use super::sweep::charts;
 
@@ -15,8 +16,6 @@ const NOTHING_DONE: &str = "none.";
 pub const LOG: &str = "What happened";
 const MOVE_THE_PIN: &str = "Move the pin in the simulation";
 const TIME: &str = "Time";
-/// The word between the two ends of a time range.
-const UNTIL: &str = "to";
 
 /// The layout width of a strip's pictures. It leaves room for captions beside them on paper.
 pub const WIDTH: i32 = 600;
@@ -98,7 +97,7 @@ pub fn strip(prose: Prose<'_>, run: &Run, picture: &Picture, frames: &[Frame<'_>
         before = at;
         let mut moment = narrate::moment(at);
         if shown > at {
-            moment += &format!(" {} {}", UNTIL, narrate::moment(shown));
+            moment += &format!(" to {}", narrate::moment(shown));
         }
         if frames.len() > 1 {
             moment = format!("{} · {moment}", index + 1);
@@ -146,8 +145,10 @@ fn way(prose: Prose<'_>, frame: &Frame<'_>, at: Micros) -> Option<Element> {
         part: Some(beat.id.clone()),
         ..run_link(prose.lesson, &beat.variant)
     };
-    let words =
-        if beat.sweep.is_some() { MOVE_THE_PIN.into() } else { see_moment(&narrate::moment(at)) };
+    let words = match beat.sweep {
+        Some(_) => MOVE_THE_PIN.into(),
+        None => format!("See {} in the simulation", narrate::moment(at)),
+    };
     let link = text_tag("a", "", words).with("href", address(prose.lesson, to));
     Some(tag("p", "quiet screen needs-program", [link]))
 }
@@ -159,8 +160,8 @@ fn window(picture: &Picture, from: Micros, to: Micros, event: EventId) -> (Still
     let crop = Still::between(picture, from, to);
     let top = crop.top.unwrap_or(0).clamp(y - MOST, y - LEAST).max(picture.header_height);
     let begins = picture.time_of(top);
-    let omission =
-        (begins > from).then(|| text_tag("p", "quiet", begins_at(&narrate::moment(begins))));
+    let note = || format!("This picture leaves out the time before {}.", narrate::moment(begins));
+    let omission = (begins > from).then(|| text_tag("p", "quiet", note()));
     (Still { top: Some(top), highlight: vec![event], ..crop }, omission)
 }
 
@@ -183,11 +184,13 @@ pub fn log(run: &Run) -> Element {
         let time = text_tag("td", "time", narrate::moment(event(*id).at));
         tag("tr", "", [time, text_tag("td", "", narrate::sentence(run, *id))])
     });
-    let head = [TIME, LOG].map(|w| text_tag("th", "", w).with("scope", "col"));
-    let head = tag("thead", "", [tag("tr", "", head)]);
-    let caption =
-        (told.len() < all).then(|| text_tag("caption", "quiet", shortened(told.len(), all)));
-    tag("table", "events", caption).holding([head, tag("tbody", "", rows)])
+    let (mut table, shown) = (headed_table("events", &[TIME, LOG], rows), told.len());
+    if shown < all {
+        let note =
+            format!("This list has {shown} of {all} entries. The workbench’s log has them all.");
+        table.children.insert(0, text_tag("caption", "quiet", note));
+    }
+    table
 }
 
 /// The verdict in one sentence.
@@ -204,16 +207,4 @@ pub fn edits(run: &Run) -> Element {
         return text_tag("p", "", NOTHING_DONE);
     }
     tag("ul", "done", edits.iter().map(|e| tag("li", "", [text_tag("code", "", e.to_string())])))
-}
-
-fn see_moment(moment: &str) -> String {
-    format!("See {moment} in the simulation")
-}
-
-fn begins_at(moment: &str) -> String {
-    format!("This picture leaves out the time before {moment}.")
-}
-
-fn shortened(shown: usize, all: usize) -> String {
-    format!("This list has {shown} of {all} entries. The workbench’s log has them all.")
 }

@@ -8,6 +8,7 @@ use lockscope_lesson::{CaseReport, Lesson, Summary};
 
 use super::debate::{self, RunLinks};
 use super::film_strip::{self, LOG};
+use super::markup::section;
 use super::prose::{Prose, plain, tag, text_tag};
 use super::questions::PrintedQuestion;
 use super::scenes::{PrintedRun, Scenes};
@@ -56,7 +57,7 @@ fn pages(
         .holding(opening(prose))
         .holding(exercises(lesson, &asked, story))
         .holding(told(prose, story, deeper))
-        .holding(log(story).map(|log| tag("section", "", [text_tag("h2", "", LOG)]).holding(log)))
+        .holding(log(story).map(|log| section("", LOG, log)))
         .holding(real_server::section(lesson))
         .holding(sources(prose))
         .holding(solutions(lesson, &asked))
@@ -81,7 +82,7 @@ pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>
     if !deeper.is_empty() {
         let strips = deeper.iter().map(|p| film_strip::strip(prose, p.run, p.picture, &p.frames));
         let heading = prose.lesson.remember.deeper_heading.as_deref().unwrap_or(DEEPER);
-        sections.push(tag("section", "scene", [text_tag("h2", "", heading)]).holding(strips));
+        sections.push(section("scene", heading, strips));
     }
     sections
 }
@@ -90,11 +91,7 @@ pub fn told(prose: Prose<'_>, story: &[PrintedRun<'_>], deeper: &[PrintedRun<'_>
 pub fn remember(prose: Prose<'_>) -> Option<Element> {
     let Summary { heading, lines, .. } = &prose.lesson.remember;
     let list = (!lines.is_empty()).then(|| tag("div", "prose", prose.blocks(lines)))?;
-    Some(tag(
-        "section",
-        "to-remember",
-        [text_tag("h2", "", heading.as_deref().unwrap_or(REMEMBER)), list],
-    ))
+    Some(section("to-remember", heading.as_deref().unwrap_or(REMEMBER), [list]))
 }
 
 /// The last pages on paper: the recall questions, then all answers.
@@ -142,18 +139,13 @@ pub fn reported(report: &CaseReport) -> Element {
 
 /// The section for one run: its edits, film strip and verdict.
 fn shown(prose: Prose<'_>, printed: &PrintedRun<'_>) -> Element {
-    let more = (printed.left > 0).then(|| text_tag("p", "quiet", more_in_log(printed.left)));
-    tag(
-        "section",
-        "scene",
-        [
-            text_tag("h2", "", &printed.title),
-            tag("div", "done-to", [plain(DONE_TO), film_strip::edits(printed.run)]),
-            film_strip::strip(prose, printed.run, printed.picture, &printed.frames),
-        ],
-    )
-    .holding(more)
-    .holding([film_strip::verdict(printed.run)])
+    let edits = tag("div", "done-to", [plain(DONE_TO), film_strip::edits(printed.run)]);
+    let strip = film_strip::strip(prose, printed.run, printed.picture, &printed.frames);
+    let left = printed.left;
+    let more = || format!("The “What happened” list has {left} more decisions from this run.");
+    section("scene", &printed.title, [edits, strip])
+        .holding((left > 0).then(|| text_tag("p", "quiet", more())))
+        .holding([film_strip::verdict(printed.run)])
 }
 
 /// The title and the log of the first run that does harm, or else of the first run.
@@ -164,28 +156,15 @@ pub fn log(story: &[PrintedRun<'_>]) -> Option<[Element; 2]> {
 
 /// The sources for claims that no run can show.
 pub fn sources(prose: Prose<'_>) -> Option<Element> {
-    let list = prose.evidence()?;
-    Some(tag("section", "", [text_tag("h2", "", EVIDENCE), list]))
+    Some(section("", EVIDENCE, [prose.evidence()?]))
 }
 
 /// A page to draw on.
 fn to_draw(picture: &Picture) -> Element {
-    tag(
-        "section",
-        "leaf",
-        [
-            text_tag("h2", "", DRAW),
-            text_tag("p", "quiet", DRAW_NOTE),
-            blank(picture, BLANK, BLANK_LABEL),
-        ],
-    )
+    section("leaf", DRAW, [text_tag("p", "quiet", DRAW_NOTE), blank(picture, BLANK, BLANK_LABEL)])
 }
 
 /// The sandbox and scenario files state no duration.
 fn kicker(minutes: u32) -> String {
     if minutes == 0 { "Lockscope".into() } else { format!("Lockscope · {minutes} min") }
-}
-
-fn more_in_log(count: usize) -> String {
-    format!("The “What happened” list has {count} more decisions from this run.")
 }

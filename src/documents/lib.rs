@@ -11,6 +11,7 @@ pub mod debate;
 pub mod evidence_links;
 pub mod film_strip;
 pub mod handout;
+pub mod markup;
 pub mod prose;
 pub mod questions;
 pub mod race;

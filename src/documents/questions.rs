@@ -7,6 +7,7 @@ use lockscope_diagram::Element;
 use lockscope_lesson::{Answer, Assertion, Beat, Lesson, Predict, anchor};
 use lockscope_narrate as narrate;
 
+use super::markup::section;
 use super::prose::{Prose, plain, tag, text_tag};
 
 const QUESTIONS: &str = "Questions";
@@ -19,7 +20,7 @@ const MEMORY: &str = "From memory";
 /// The heading of the sentence to say in an interview.
 pub const SAY: &str = "Say it";
 /// The answer of a run that fits no offered answer.
-pub const NONE_OF_THESE: &str = "none of these";
+const NONE_OF_THESE: &str = "none of these";
 
 /// The confidence levels that a learner can tick.
 const SURE: [&str; 3] = ["50 %", "70 %", "90 %"];
@@ -101,7 +102,7 @@ impl<'l> PrintedQuestion<'l> {
             .map(|text| tag("li", "asked", [text_tag("p", "question", text)]).holding(lines(2)))
             .collect();
         let list = (!items.is_empty()).then(|| tag("ol", "questions", items))?;
-        Some(tag("section", "paper", [text_tag("h2", "", MEMORY), list]))
+        Some(section("paper", MEMORY, [list]))
     }
 
     /// Names the time and the run that a question refers to.
@@ -109,7 +110,7 @@ impl<'l> PrintedQuestion<'l> {
         let event = anchor(run, &question.at.text).ok()?;
         let at = narrate::moment(run.record.events.get(event.0 as usize)?.at);
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
-        Some(text_tag("p", "kicker", asked_at(&at, title)))
+        Some(text_tag("p", "kicker", format!("Asked at {at} of the run “{title}”")))
     }
 
     /// The answer page: each run's result with its explanation, and the points to remember.
@@ -119,11 +120,7 @@ impl<'l> PrintedQuestion<'l> {
             return None;
         }
         let decided = self.each().map(|(question, run)| {
-            let answer = run.and_then(|run| decided(question, run));
-            let text = answer.map_or(NONE_OF_THESE, |i| {
-                question.answers.get(i).map_or("", |a| a.text.trim_end_matches('.'))
-            });
-            let words = text_tag("strong", "", the_run_says(text));
+            let words = text_tag("strong", "", the_run_says(question, run));
             tag("li", "", [tag("p", "", [words]), text_tag("p", "", &question.why)])
         });
         let remembered =
@@ -136,7 +133,7 @@ impl<'l> PrintedQuestion<'l> {
                 text_tag("h3", "", ask.as_deref().unwrap_or(SAY)),
                 text_tag("p", "say", say),
             ]);
-        Some(tag("section", "leaf decided", [text_tag("h2", "", ANSWERS), answers]))
+        Some(section("leaf decided", ANSWERS, [answers]))
     }
 }
 
@@ -166,11 +163,13 @@ fn lines(count: usize) -> impl Iterator<Item = Element> {
     std::iter::repeat_with(|| tag("div", "rule", [])).take(count)
 }
 
-fn asked_at(moment: &str, title: &str) -> String {
-    format!("Asked at {moment} of the run “{title}”")
+/// The text of the answer that comes true, without its full stop.
+pub fn right_answer<'q>(question: &'q Predict, run: Option<&Run>) -> &'q str {
+    let right = run.and_then(|run| question.answers.get(decided(question, run)?));
+    right.map_or(NONE_OF_THESE, |answer| answer.text.trim_end_matches('.'))
 }
 
 /// Introduces the answer that the run gives.
-pub fn the_run_says(answer: &str) -> String {
-    format!("The run: {answer}.")
+pub fn the_run_says(question: &Predict, run: Option<&Run>) -> String {
+    format!("The run: {}.", right_answer(question, run))
 }

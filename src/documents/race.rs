@@ -7,6 +7,7 @@ use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
 use lockscope_lesson::{Lesson, RACE_VIEW, Race, Standing, Standings};
 use lockscope_narrate as narrate;
 
+use super::markup::headed_table;
 use super::prose::{plain, tag, text_tag};
 use super::scoreboard::{self, COLUMNS, LEGEND, SEARCHES, Unit};
 
@@ -64,10 +65,8 @@ impl RaceSheet<'_> {
 
     /// The table, and the faults that did not apply. `counts` may lack the later designs.
     pub fn scoreboard(&self, name: &str, standings: &Standings, counts: &[HarmCounts]) -> Element {
-        let mut headings = Vec::new();
-        for title in scoreboard::headings(self.race).iter().map(String::as_str).chain(SEARCHES) {
-            headings.push(text_tag("th", "", title).with("scope", "col"));
-        }
+        let headings = scoreboard::headings(self.race);
+        let columns = Vec::from_iter(headings.iter().map(String::as_str).chain(SEARCHES));
         let (mut rows, mut notes) = (Vec::new(), Vec::new());
         for (index, entry) in standings.entries.iter().enumerate() {
             rows.push(self.row(entry, counts.get(index)));
@@ -79,8 +78,7 @@ impl RaceSheet<'_> {
                 ));
             }
         }
-        let head = tag("thead", "", [tag("tr", "", headings)]);
-        let table = tag("table", "", [head, tag("tbody", "", rows)]);
+        let table = headed_table("", &columns, rows);
         // On a narrow screen, the keyboard must be able to scroll the table.
         let table = tag("section", "wide", [table]).with("tabindex", 0).with("aria-label", name);
         tag("div", "scoreboard", [table, text_tag("p", "scroll-hint", SCROLL)]).holding(notes)

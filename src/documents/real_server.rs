@@ -3,6 +3,7 @@
 use lockscope_diagram::Element;
 use lockscope_lesson::{Lesson, RealServer};
 
+use super::markup;
 use super::prose::{tag, text_tag};
 
 const MACHINE: &str = "Do it on your machine";
@@ -32,6 +33,5 @@ pub fn section(lesson: &Lesson) -> Option<Element> {
         ]
     };
     let all = lesson.machines.iter().flat_map(each);
-    let heading = [text_tag("h2", "", MACHINE)];
-    (!lesson.machines.is_empty()).then(|| tag("section", "", heading).holding(all))
+    (!lesson.machines.is_empty()).then(|| markup::section("", MACHINE, all))
 }

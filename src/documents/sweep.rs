@@ -5,6 +5,7 @@ use lockscope_lesson::{Lesson, Sweep};
 use lockscope_narrate::sweep::{axis_value, distribution, mean, method};
 use lockscope_sweep::{Distribution, Results};
 
+use super::markup::{headed_table, row_heading};
 use super::prose::{tag, text_tag};
 
 /// A document has this part of a sweep's runs, because a browser waits for them before it prints.
@@ -33,17 +34,14 @@ pub fn sweep_table(results: &Results, value: usize) -> Element {
     let figures = results.figures();
     let corner = format!("{}: {}", results.label, axis_value(results, results.axis.values[value]));
     let titles = figures.iter().map(|figure| figure.title.split(':').next().unwrap_or_default());
-    let head = [corner.as_str()]
-        .into_iter()
-        .chain(titles)
-        .map(|words| text_tag("th", "", words).with("scope", "col"));
+    let columns = Vec::from_iter([corner.as_str()].into_iter().chain(titles));
     let rows = results.plan.lines.iter().enumerate().map(|(index, line)| {
         let cells = figures.iter().map(|figure| match results.exceeds(value, index, figure) {
             true => text_tag("td", "over-limit", mean(results, value, index, figure))
                 .holding([text_tag("span", "aloud", ", over the limit")]),
             false => text_tag("td", "", mean(results, value, index, figure)),
         });
-        tag("tr", "", [text_tag("th", "", &line.title).with("scope", "row")]).holding(cells)
+        tag("tr", "", [row_heading(&line.title)]).holding(cells)
     });
-    tag("table", "", [tag("thead", "", [tag("tr", "", head)]), tag("tbody", "", rows)])
+    headed_table("", &columns, rows)
 }

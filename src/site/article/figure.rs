@@ -1,11 +1,13 @@
 //! The HTML of a figure. It shows the default value (`shows`) even without JavaScript.
 
 use lockscope_diagram::{Element, tag, text_tag};
+use lockscope_documents::markup::details;
 use lockscope_state::strings::share;
 
 use super::frames::{Pictures, json, sentence};
 use super::simulate::Simulated;
 use super::source::{Grip, Picture};
+use crate::pages::elements::button;
 
 /// The height in pixels that an embedded figure needs in addition to its picture. It is enough on a
 /// phone.
@@ -61,7 +63,6 @@ impl FigureMarkup {
     /// The figure for the article with this path.
     pub fn in_article(&self, page: &str) -> Element {
         let card = format!("share-{}", self.id);
-        let button = |class, words| text_tag("button", class, words).with("type", "button");
         let opener = button("quietly", "Share").with("popovertarget", &card);
         let entry = |[name, about]: [&'static str; 2], class| {
             let about_shown = text_tag("small", "", about).with("aria-hidden", true);
@@ -77,7 +78,7 @@ impl FigureMarkup {
             entry(share::EMBED, "plain figure-copy"),
             entry(share::PICTURE, "plain figure-download"),
             tag("p", "quiet share-status", []).with("role", "status"),
-            tag("details", "", [text_tag("summary", "", share::MORE)]).holding(fields),
+            details("", share::MORE, fields),
         ];
         let close = button("quietly close-popover", "Close").with("popovertarget", &card);
         let head = tag("div", "panel-head", [text_tag("b", "", "Share"), close]);
@@ -107,9 +108,7 @@ impl FigureMarkup {
     }
 
     fn with_actions(&self, actions: impl IntoIterator<Item = Element>) -> Element {
-        let button = self
-            .button
-            .map(|words| text_tag("button", "plain figure-play", words).with("type", "button"));
+        let button = self.button.map(|words| button("plain figure-play", words));
         self.element.clone().holding([tag("div", "figure-actions", button).holding(actions)])
     }
 }

@@ -6,6 +6,7 @@ use lockscope_documents::prose::plain;
 use super::figure::FigureMarkup;
 use super::prose;
 use super::source::{Article, FigureSource, Section, Text};
+use crate::pages::elements::link;
 use crate::pages::{LISTINGS, Shell, html, page, page_without_header, report};
 
 /// An article. `figure` supplies each figure and file by the name that the text gives it.
@@ -38,7 +39,7 @@ fn opening(text: &Text, blocks: Vec<Element>) -> Element {
 }
 
 fn byline(words: &str) -> Element {
-    let about = text_tag("a", "", "About").with("href", report::ABOUT);
+    let about = link("About", report::ABOUT);
     let links = tag("span", "", [plain(" · "), about, plain(" · "), report::link("")]);
     tag("p", "byline", [plain(words), links])
 }
@@ -64,8 +65,7 @@ pub fn file_in_text(name: &str, content: &str) -> Element {
     if is_drawing(name) {
         return Element::new("div").with("data-drawing", name);
     }
-    let link = text_tag("a", "", format!("Download {name}"));
-    let link = link.with("href", format!("{LISTINGS}{name}")).with("download", "");
+    let link = link(format!("Download {name}"), format!("{LISTINGS}{name}")).with("download", "");
     // A keyboard can only scroll what has the focus.
     let code = text_tag("pre", "", content).with("translate", "no").with("tabindex", 0);
     tag("div", "listing", [link, code.with("role", "group").with("aria-label", name)])

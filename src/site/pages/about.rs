@@ -3,6 +3,7 @@
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_documents::prose::plain;
 
+use super::elements::{button, link};
 use super::report::{self, REPORT};
 use super::static_page::{Shell, page};
 
@@ -22,7 +23,6 @@ const HOW_TO_REPORT: &str = "Copy this text, add what is wrong, and send it to w
     site. If the site has a repository, the link “Report a mistake” opens an issue there instead.";
 
 pub fn about_page(shell: &Shell<'_>) -> String {
-    let link = |words, address| text_tag("a", "", words).with("href", address);
     let release = format!(
         "This is version {}. It is open source, under the MIT or the Apache 2.0 licence as you prefer, and it contains ",
         env!("CARGO_PKG_VERSION")
@@ -31,9 +31,7 @@ pub fn about_page(shell: &Shell<'_>) -> String {
     let text = text_tag("textarea", "", report::text(""))
         .with("rows", 6)
         .with("aria-labelledby", "report");
-    let copy = text_tag("button", "plain needs-script", "Copy")
-        .with("type", "button")
-        .with("aria-live", "polite");
+    let copy = button("plain needs-script", "Copy").with("aria-live", "polite");
     let parts = [
         text_tag("h1", "", TITLE),
         text_tag("p", "", WHAT),

@@ -8,6 +8,7 @@ use lockscope_state::problem::page_id;
 
 use super::article_paths::{ARTICLE, WALK_THROUGH};
 use super::course::Tool;
+use super::elements::link;
 use super::header::{HELP, START_PAGE};
 use super::html::html;
 use super::report;
@@ -40,21 +41,21 @@ impl Areas<'_> {
         let up = "../".repeat(path.matches('/').count());
         let home = if path == START_PAGE { String::new() } else { format!("{up}{START_PAGE}") };
         let tool = |tool: Tool| self.tools.contains(&tool).then(|| format!("{up}{}", tool.page()));
-        let link = |area: Area, words: &str, address: Option<String>| {
-            let link = text_tag("a", "", words).with("href", address?);
+        let entry = |area: Area, words: &str, address: Option<String>| {
+            let link = link(words, address?);
             let is_current = self.area_of(path) == Some(area);
             Some(html(&if is_current { link.with("aria-current", "true") } else { link }))
         };
         let links = [
-            link(Area::Article, "Article", self.has_article.then(|| format!("{up}{ARTICLE}"))),
-            link(Area::Course, "Course", Some(format!("{home}#/lessons"))),
-            link(
+            entry(Area::Article, "Article", self.has_article.then(|| format!("{up}{ARTICLE}"))),
+            entry(Area::Course, "Course", Some(format!("{home}#/lessons"))),
+            entry(
                 Area::Challenges,
                 "Challenges",
                 self.offers_challenges().then(|| format!("{home}#/challenges")),
             ),
-            link(Area::Interview, "Interview", tool(Tool::Interview)),
-            link(Area::Teachers, "Teachers", Some(format!("{home}#/teachers"))),
+            entry(Area::Interview, "Interview", tool(Tool::Interview)),
+            entry(Area::Teachers, "Teachers", Some(format!("{home}#/teachers"))),
         ];
         links.into_iter().flatten().collect()
     }
@@ -66,7 +67,6 @@ impl Areas<'_> {
 
     /// The HTML of the links in the start page's footer.
     pub fn footer(&self) -> String {
-        let link = |words, address: &str| text_tag("a", "", words).with("href", address);
         let advisor = self
             .tools
             .contains(&Tool::Advisor)

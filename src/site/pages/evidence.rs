@@ -11,9 +11,11 @@ use lockscope_core::run::RuleRef;
 use lockscope_core::systems::{RESOURCE_RULES, Registry, Rules};
 use lockscope_diagram::Element;
 use lockscope_documents::evidence_links::{anchor, whereabouts};
+use lockscope_documents::markup::{details, headed_table, row_heading, section};
 use lockscope_documents::prose::{plain, tag, text_tag};
 use lockscope_narrate::adversary::capital;
 
+use super::elements::link;
 use super::static_page::{Shell, page};
 
 const EVIDENCE_TITLE: &str = "What real servers answered";
@@ -69,11 +71,9 @@ impl Recording {
 /// simulation matches.
 pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
     let transcript = &recording.transcript;
-    let heads = STEP_HEAD.map(|head| text_tag("th", "", head).with("scope", "col"));
     let rows = transcript.steps.iter().map(|step| row(transcript, step, &recording.played));
-    let head = tag("thead", "", [tag("tr", "", heads)]);
-    let table = tag("table", "recorded", [head, tag("tbody", "", rows)]);
-    let all = text_tag("a", "", ALL_EVIDENCE).with("href", "../index.html");
+    let table = headed_table("recorded", &STEP_HEAD, rows);
+    let all = link(ALL_EVIDENCE, "../index.html");
     let main = tag(
         "main",
         "handout site",
@@ -81,7 +81,7 @@ pub fn recording_page(recording: &Recording, shell: &Shell<'_>) -> String {
             text_tag("p", "kicker", origin(recording)),
             text_tag("h1", "", recording.title()),
             text_tag("p", "hook", sentence(&transcript.establishes)),
-            text_tag("p", "", setup_note(&transcript.server)),
+            text_tag("p", "", format!("Server setup: {}.", transcript.server)),
             text_tag("p", "", replay_summary(&recording.played)),
             tag("p", "ways screen", [all]),
             tag("div", "wide", [table]),
@@ -94,8 +94,8 @@ fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
     let node = step.node.as_ref().map(|node| text_tag("span", "quiet", format!(" {node}")));
     let mut answer = vec![text_tag("pre", "", reply_text(&transcript.system, &step.reply))];
     for event in &step.events {
-        let said_later = later_event(&event.client, &event_text(&transcript.system, &event.what));
-        answer.push(text_tag("pre", "quiet", said_later));
+        let what = event_text(&transcript.system, &event.what);
+        answer.push(text_tag("pre", "quiet", format!("then, to {}: {what}", event.client)));
     }
     let differs = played.differences.iter().filter(|d| d.0 == step.line);
     let differs: Vec<Element> = differs.map(|d| text_tag("p", "", &d.1)).collect();
@@ -104,7 +104,7 @@ fn row(transcript: &Transcript, step: &Step, played: &Replayed) -> Element {
         "tr",
         "",
         [
-            text_tag("th", "", step.number.to_string()).with("scope", "row"),
+            row_heading(&step.number.to_string()),
             tag("td", "", [plain(&step.client)]).holding(node),
             tag("td", "", [text_tag("pre", "", request_text(&transcript.system, step))]),
             tag("td", "", answer),
@@ -134,7 +134,7 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
     }
     servers.sort_by_key(Option::is_none);
     let summaries = servers.into_iter().map(|server| server_summary(server, recordings));
-    let deviations = [text_tag("summary", "", DEVIATIONS), tag("ul", "plain-list", deviations)];
+    let deviations = details("", DEVIATIONS, [tag("ul", "plain-list", deviations)]);
     let recorded = recordings.iter().filter(|recording| recording.server().is_some());
     let checks: usize = recorded.map(|one| one.played.passed + one.played.failed).sum();
     let parts = [
@@ -150,7 +150,7 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
         .map(|(index, rules)| rules_of(rules, &format!("rules-{}", index + 1), recordings));
     let main =
         tag("main", "home site evidence-page", parts).holding([tag("div", "rule-groups", rules)]);
-    page(shell, EVIDENCE_TITLE, EVIDENCE_HOOK, main.holding([tag("details", "", deviations)]))
+    page(shell, EVIDENCE_TITLE, EVIDENCE_HOOK, main.holding([deviations]))
 }
 
 /// What was compared with one kind of server, and its transcripts in a fold.
@@ -173,31 +173,19 @@ fn server_summary(server: Option<&str>, recordings: &[Recording]) -> Element {
         None => "We wrote these from the documentation, because we could not record them.".into(),
     };
     let items = own.iter().map(|recording| {
-        let link =
-            text_tag("a", "", recording.title()).with("href", format!("{}.html", recording.name));
-        let version = recording.version();
-        tag(
-            "li",
-            "",
-            [
-                link,
-                text_tag("span", "quiet", version),
-                text_tag("span", "", sentence(&recording.transcript.establishes)),
-            ],
-        )
+        let title = link(recording.title(), format!("{}.html", recording.name));
+        let version = text_tag("span", "quiet", recording.version());
+        let about = text_tag("span", "", sentence(&recording.transcript.establishes));
+        tag("li", "", [title, version, about])
     });
-    let fold =
-        [text_tag("summary", "", format!("{} transcripts", own.len())), tag("ul", "", items)];
-    tag(
-        "section",
-        if server.is_some() { "" } else { "is-written" },
-        [
-            text_tag("h2", "", title),
-            text_tag("p", "lead", card_summary(&all)),
-            text_tag("p", "quiet", source + &covers),
-            tag("details", "", fold),
-        ],
-    )
+    let class = if server.is_some() { "" } else { "is-written" };
+    let parts = [
+        // The one line that a reader compares between the servers' cards.
+        text_tag("p", "lead", format!("{} of {} checks pass", all.passed, all.passed + all.failed)),
+        text_tag("p", "quiet", source + &covers),
+        details("", &format!("{} transcripts", own.len()), [tag("ul", "", items)]),
+    ];
+    section(class, title, parts)
 }
 
 /// A system's rules. They show while the address names the list or one of them, because a
@@ -213,12 +201,12 @@ fn rules_of(rules: &'static Rules, id: &str, recordings: &[Recording]) -> Elemen
             let known = recordings.iter().any(|r| r.name == steps.transcript);
             let to = format!("{}.html#step-{}", steps.transcript, steps.first);
             item.push(plain(", "));
-            item.push(if known { text_tag("a", "", name).with("href", to) } else { plain(name) });
+            item.push(if known { link(name, to) } else { plain(name) });
         }
         tag("li", "", item).with("id", anchor(&rule_ref))
     };
     let list = tag("ul", "rules-list", RuleRef::each(rules).map(item));
-    let title = tag("h3", "", [text_tag("a", "", rules.title).with("href", format!("#{id}"))]);
+    let title = tag("h3", "", [link(rules.title, format!("#{id}"))]);
     tag("section", "rule-group", [title, list]).with("id", id)
 }
 
@@ -234,16 +222,6 @@ fn origin(recording: &Recording) -> String {
     }
 }
 
-fn setup_note(server: &str) -> String {
-    format!("Server setup: {server}.")
-}
-
-/// The one line that a reader compares between the servers' cards.
-fn card_summary(played: &Replayed) -> String {
-    let Replayed { passed, failed, .. } = played;
-    format!("{passed} of {} checks pass", passed + failed)
-}
-
 fn replay_summary(played: &Replayed) -> String {
     let Replayed { passed, failed, not_modelled, .. } = played;
     match failed + not_modelled {
@@ -252,8 +230,4 @@ fn replay_summary(played: &Replayed) -> String {
             "The simulation passes {passed} checks and fails {failed}. Another {not_modelled} are outside the model."
         ),
     }
-}
-
-fn later_event(client: &str, what: &str) -> String {
-    format!("then, to {client}: {what}")
 }

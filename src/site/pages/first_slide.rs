@@ -33,7 +33,7 @@ pub fn first_slide(lesson: &Lesson) -> Option<Opening<'_>> {
         hook,
         button: state.main_button().label,
         blocks: [if has_intro { &lesson.intro } else { &[] }, part],
-        pictures: [stage.clone(), stage],
+        pictures: stage,
     })
 }
 

@@ -6,6 +6,7 @@ use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_state::saved_work::work_file::PAGE;
 use lockscope_state::strings;
 
+use super::elements::{button, link};
 use super::html::html;
 use super::report::{self, ABOUT};
 
@@ -22,16 +23,15 @@ pub(super) const START_PAGE: &str = "index.html";
 pub fn header(home: &str, is_folded: bool) -> String {
     let brand = text_tag("a", "brand", strings::NAME).with("href", format!("{home}#/"));
     let up = home.trim_end_matches(START_PAGE);
-    let help = text_tag("a", "", strings::OPEN_HELP).with("href", format!("{up}{HELP}"));
-    let about = text_tag("a", "", "About").with("href", format!("{up}{ABOUT}"));
-    let button = |class, words| {
-        text_tag("button", class, words).with("type", "button").with("popovertarget", "areas")
-    };
-    let close = button("quietly close-popover", strings::CLOSE).with("popovertargetaction", "hide");
+    let help = link(strings::OPEN_HELP, format!("{up}{HELP}"));
+    let about = link("About", format!("{up}{ABOUT}"));
+    let toggle = |class, words| button(class, words).with("popovertarget", "areas");
+    let close = toggle("quietly close-popover", strings::CLOSE).with("popovertargetaction", "hide");
     // A small window has no room for search and help in the header, so its menu has them.
-    let work = text_tag("a", "", "Save my work").with("href", format!("{up}lessons/{PAGE}.html"));
+    let work = link("Save my work", format!("{up}lessons/{PAGE}.html"));
     let start = text_tag("a", "to-start", "Start page").with("href", format!("{home}#/"));
-    let links = [start, search_link(home), work.with("id", "save-work"), help.clone(), about];
+    let to_search = link("Search", format!("{home}#/search"));
+    let links = [start, to_search, work.with("id", "save-work"), help.clone(), about];
     let in_menu = tag("div", "menu-only", links.into_iter().chain([report::link(up), close]));
     format!(
         "<header class=\"top{}\" lang=\"en\">{}\
@@ -42,7 +42,7 @@ pub fn header(home: &str, is_folded: bool) -> String {
         html(&search(home)),
         html(&report::link(up)),
         html(&help.with("id", "help")),
-        html(&button("menu-button", "Menu")),
+        html(&toggle("menu-button", "Menu")),
     )
 }
 
@@ -65,8 +65,4 @@ fn search(home: &str) -> Element {
         tag("form", "", [field]).with("action", format!("{home}#/search"))
     };
     search.with("id", "search").with("role", "search")
-}
-
-fn search_link(home: &str) -> Element {
-    text_tag("a", "", "Search").with("href", format!("{home}#/search"))
 }

@@ -7,17 +7,18 @@ use lockscope_documents::cards::{self, SHOW_ANSWER};
 use lockscope_documents::debate::{self, RunLinks};
 use lockscope_documents::film_strip::LOG;
 use lockscope_documents::handout::{exercises, log, opening, patterns, solutions, sources, told};
+use lockscope_documents::markup::{details, section};
 use lockscope_documents::prose::{Prose, address, plain, tag, text_tag};
-use lockscope_documents::questions::{
-    NONE_OF_THESE, PrintedQuestion, SAY, decided, shuffled, the_run_says,
-};
+use lockscope_documents::questions::{PrintedQuestion, SAY, shuffled, the_run_says};
 use lockscope_documents::race::{RaceSheet, race_legend};
 use lockscope_documents::scenes::Scenes;
 use lockscope_documents::{real_server, scoreboard};
 use lockscope_lesson::{Lesson, RaceSearch, Standings};
 
+use super::elements::link;
+use super::header::header;
 use super::opening::{Opening, first_screen, trouble_note};
-use super::static_page::{Shell, app, document, document_with_slide, page};
+use super::static_page::{Shell, app, document, page};
 use super::teacher::TEACHER;
 use super::worksheet::{HAND_OUT, worksheet_file};
 
@@ -39,8 +40,8 @@ pub fn lesson_page(lesson: &Lesson, first: Option<&Opening<'_>>, shell: &Shell<'
     let static_part = tag("div", "static-part", [patterns()])
         .holding(first.map(|first| first_screen(lesson, first)))
         .holding([text.with("id", "read")]);
-    let write = if first.is_some() { document_with_slide } else { document };
-    write(shell, &lesson.title, &lesson.hook, [static_part, app()])
+    let header = header(shell.home, first.is_some());
+    document(shell, &lesson.title, &lesson.hook, &header, [static_part, app()])
 }
 
 fn text(lesson: &Lesson, note: Option<Element>) -> Element {
@@ -73,9 +74,9 @@ fn race(lesson: &Lesson) -> Vec<Element> {
         let standings = Standings::of(lesson, race, &script.edits);
         let summary = text_tag("strong", "", scoreboard::summary(race, &standings));
         let words = tag("p", "race-words", [summary, plain(format!(" {}", script.shows))]);
-        let open = text_tag("a", "", OPEN_RACE).with("href", sheet.address(&script.edits));
+        let open = link(OPEN_RACE, sheet.address(&script.edits));
         let details = (index == 0).then(|| [race_legend(), sheet.pictures(&standings)]);
-        tag("section", "", [text_tag("h2", "", &script.title), words])
+        section("", &script.title, [words])
             .holding([sheet.scoreboard(&script.title, &standings, &counts)])
             .holding([tag("p", "race-ways screen needs-program", [open])])
             .holding(details.into_iter().flatten())
@@ -86,9 +87,9 @@ fn race(lesson: &Lesson) -> Vec<Element> {
 /// Leads from an earlier edition to the newest.
 fn outdated(lesson: &Lesson) -> Option<Element> {
     lesson.newest_edition?;
-    let newest = text_tag("a", "", "Read the newest version");
+    let newest = link("Read the newest version", format!("{}.html#read", lesson.id));
     let own = plain("This is an older version of the lesson. ");
-    Some(tag("p", "ways screen", [own, newest.with("href", format!("{}.html#read", lesson.id))]))
+    Some(tag("p", "ways screen", [own, newest]))
 }
 
 fn opening_link(lesson: &Lesson) -> Link {
@@ -98,9 +99,8 @@ fn opening_link(lesson: &Lesson) -> Link {
 fn ways(lesson: &Lesson) -> Element {
     let open = text_tag("a", "primary needs-program", OPEN)
         .with("href", address(lesson, opening_link(lesson)));
-    let teacher =
-        text_tag("a", "", TEACHER).with("href", format!("{}-teacher.html", lesson.stem()));
-    let short = text_tag("a", "", HAND_OUT).with("href", format!("../{}", worksheet_file(lesson)));
+    let teacher = link(TEACHER, format!("{}-teacher.html", lesson.stem()));
+    let short = link(HAND_OUT, format!("../{}", worksheet_file(lesson)));
     tag("p", "ways screen", [open])
         .holding(lesson.report.is_none().then_some(short))
         .holding(lesson.has_teacher_sheet().then_some(teacher))
@@ -111,39 +111,23 @@ fn ways(lesson: &Lesson) -> Element {
 fn decide(lesson: &Lesson, asked: &PrintedQuestion<'_>) -> Element {
     let each = asked.each().map(|(question, run)| {
         let answers = shuffled(lesson, question).map(|(_, a)| text_tag("li", "", &a.text));
-        let answer = run.and_then(|run| decided(question, run));
-        let text = answer.and_then(|i| question.answers.get(i));
-        let text = text.map_or(NONE_OF_THESE, |a| a.text.trim_end_matches('.'));
-        let result = tag(
-            "details",
-            "",
-            [
-                text_tag("summary", "", SHOW_ANSWER),
-                text_tag("p", "", the_run_says(text)),
-                text_tag("p", "", &question.why),
-            ],
-        );
-        tag(
-            "li",
-            "asked",
-            [text_tag("p", "question", &question.question), tag("ul", "reveals", answers), result],
-        )
+        let says = text_tag("p", "", the_run_says(question, run));
+        let result = details("", SHOW_ANSWER, [says, text_tag("p", "", &question.why)]);
+        let text = text_tag("p", "question", &question.question);
+        tag("li", "asked", [text, tag("ul", "reveals", answers), result])
     });
-    tag("section", "screen", [text_tag("h2", "", DECIDE_FIRST), tag("ol", "questions", each)])
+    section("screen", DECIDE_FIRST, [tag("ol", "questions", each)])
 }
 
 fn recall(lesson: &Lesson) -> Element {
-    let items = lesson.recall.iter().map(|item| {
-        tag(
-            "details",
-            "",
-            [text_tag("summary", "", &item.question), text_tag("p", "", &item.answer)],
-        )
-    });
+    let items = lesson
+        .recall
+        .iter()
+        .map(|item| details("", &item.question, [text_tag("p", "", &item.answer)]));
     let title = (!lesson.recall.is_empty()).then(|| text_tag("h2", "", RECALL));
     let answer = text_tag("p", "say", &lesson.say);
     let answer = match &lesson.ask {
-        Some(ask) => tag("details", "", [text_tag("summary", "", ask), answer]),
+        Some(ask) => details("", ask, [answer]),
         None => answer,
     };
     tag("section", "screen", title).holding(items).holding([text_tag("h2", "", SAY), answer])
@@ -151,8 +135,5 @@ fn recall(lesson: &Lesson) -> Element {
 
 /// A section that is collapsed on screen and expanded on paper.
 fn folded(title: &str, inside: impl IntoIterator<Item = Element> + Clone) -> Element {
-    let summary = text_tag("summary", "", title);
-    let screen = tag("details", "screen", [summary]).holding(inside.clone());
-    let paper = tag("section", "paper", [text_tag("h2", "", title)]).holding(inside);
-    tag("div", "", [screen, paper])
+    tag("div", "", [details("screen", title, inside.clone()), section("paper", title, inside)])
 }

@@ -7,6 +7,7 @@ mod card_picture;
 mod course;
 mod course_check;
 mod course_map;
+pub(crate) mod elements;
 #[cfg(feature = "conformance")]
 mod evidence;
 #[cfg(not(feature = "conformance"))]

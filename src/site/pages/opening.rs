@@ -4,6 +4,7 @@ use lockscope_diagram::Element;
 use lockscope_documents::prose::{Prose, plain, tag, text_tag};
 use lockscope_lesson::{Block, Lesson};
 
+use super::elements::{button, link};
 use super::still_frame::StillFrame;
 
 const LOADING: &str = "Loading the simulation…";
@@ -20,8 +21,8 @@ pub struct Opening<'l> {
     pub blocks: [&'l [Block]; 2],
     /// What the main button says.
     pub button: String,
-    /// The picture for a window, and the one for a phone. The page fits the first to any size.
-    pub pictures: [Element; 2],
+    /// The pictures. The page fits them to any size.
+    pub pictures: Element,
 }
 
 /// The slide, with the download's progress on its main button.
@@ -31,13 +32,13 @@ pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>) -> Element {
     let slide = tag("section", "slide", [text_tag("h1", "", &lesson.title)])
         .holding(opening.hook.map(|hook| text_tag("p", "hook", hook)))
         .holding(blocks.map(|blocks| tag("div", "prose", prose.blocks(blocks))));
-    let read = text_tag("a", "", READ).with("href", "#read");
+    let read = link(READ, "#read");
     let frame = StillFrame {
         top: vec![tag("div", "words-head", [read])],
         body: vec![slide],
         options: Vec::new(),
         foot: first_press(&opening.button).into_iter().chain([loading()]).collect(),
-        pictures: opening.pictures[0].clone(),
+        pictures: opening.pictures.clone(),
         caption: None,
         steps: None,
     };
@@ -47,7 +48,7 @@ pub(super) fn first_screen(lesson: &Lesson, opening: &Opening<'_>) -> Element {
 /// The main button, and the note that a press opens. That needs no script, so no press comes too
 /// early. `static/boot.js` tells the program whether the note is open.
 fn first_press(label: &str) -> [Element; 2] {
-    let button = text_tag("button", "main-button primary", label).with("type", "button");
+    let button = button("main-button primary", label);
     let note = text_tag("p", "aloud", PRESSED).with("id", "pressed").with("popover", "manual");
     let button = button.with("popovertarget", "pressed").with("popovertargetaction", "show");
     [note.with("role", "status"), button]

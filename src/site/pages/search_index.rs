@@ -134,15 +134,8 @@ fn article_page(Article { page, text, .. }: &Article) -> Page {
             _ => Passage::new(heading, section.id.clone(), [section.plain_text()]),
         }
     });
-    let (title, file) = (text.title.clone(), (*page).into());
-    Page {
-        kind: "article",
-        title,
-        file,
-        about: None,
-        asks: text.about.clone(),
-        passages: passages.collect(),
-    }
+    let page = other_page(&text.title, page, &text.about);
+    Page { kind: "article", passages: passages.collect(), ..page }
 }
 
 fn other_page(title: &str, file: &str, about: &str) -> Page {

@@ -4,6 +4,7 @@ use lockscope_diagram::Element;
 use lockscope_documents::handout::patterns;
 use lockscope_documents::prose::{tag, text_tag};
 
+use super::elements::meta;
 use super::header::header;
 use super::html::html;
 
@@ -28,27 +29,7 @@ pub struct Shell<'s> {
 
 /// A page whose `main` may have diagrams.
 pub(crate) fn page(shell: &Shell<'_>, title: &str, about: &str, main: Element) -> String {
-    document(shell, title, about, [patterns(), main])
-}
-
-/// A page with the header and this body. `title` and `about` also make the preview of a link to it.
-pub(super) fn document(
-    shell: &Shell<'_>,
-    title: &str,
-    about: &str,
-    body: impl IntoIterator<Item = Element>,
-) -> String {
-    around(shell, title, about, &header(shell.home, false), body)
-}
-
-/// A [`document`] that opens on a lesson's first slide.
-pub(super) fn document_with_slide(
-    shell: &Shell<'_>,
-    title: &str,
-    about: &str,
-    body: impl IntoIterator<Item = Element>,
-) -> String {
-    around(shell, title, about, &header(shell.home, true), body)
+    document(shell, title, about, &header(shell.home, false), [patterns(), main])
 }
 
 /// A page that is meant for an iframe on another site.
@@ -58,20 +39,18 @@ pub(crate) fn page_without_header(
     about: &str,
     main: Element,
 ) -> String {
-    around(shell, title, about, "", [patterns(), main])
+    document(shell, title, about, "", [patterns(), main])
 }
 
-/// Builds a complete HTML document from the header's HTML and the body's elements.
-fn around(
+/// Builds a complete HTML document from the header's HTML and the body's elements. `title` and
+/// `about` also make the preview of a link to it.
+pub(super) fn document(
     shell: &Shell<'_>,
     title: &str,
     about: &str,
     header: &str,
     body: impl IntoIterator<Item = Element>,
 ) -> String {
-    let meta = |kind, name: &str, content: &str| {
-        Element::new("meta").with(kind, name).with("content", content)
-    };
     let link = |rel: &str, to: &str| Element::new("link").with("rel", rel).with("href", to);
     let head = [
         Element::new("meta").with("charset", "utf-8"),

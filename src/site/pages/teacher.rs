@@ -4,6 +4,7 @@ use lockscope_core::run::{Link, Run};
 use lockscope_diagram::Element;
 use lockscope_documents::cards::{self, CARDS_SORTED, belief_note};
 use lockscope_documents::debate::{self, RunLinks};
+use lockscope_documents::markup::{headed_table, section};
 use lockscope_documents::prose::{Prose, address, plain, run_link, tag, text_tag};
 use lockscope_documents::questions::{PrintedQuestion, decided, shuffled};
 use lockscope_documents::scenes::{self, Scenes};
@@ -11,6 +12,7 @@ use lockscope_documents::{handout, real_server};
 use lockscope_lesson::{Answer, BASE, Beat, Cue, Lesson, Predict, anchor, mistaken_belief};
 use lockscope_narrate as narrate;
 
+use super::elements::link;
 use super::static_page::{Shell, page};
 use super::worksheet::{self, HAND_OUT, worksheet_file};
 
@@ -48,9 +50,11 @@ fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>]) -> Element {
     let votes = vec![text_tag("p", "quiet", VOTES_NOTE), tag("ol", "questions", votes)];
     let (answers, answered) = worksheet::answers(lesson, runs);
     let discussion = sheet.discussion(&answered);
+    let kicker = format!("{TEACHER} · the whole lesson takes {} min", lesson.minutes);
+    let sorted = cards::table(lesson).map(|table| section("", CARDS_SORTED, [table]));
     tag("main", "handout teacher", [])
         .holding([
-            text_tag("p", "kicker", teacher_kicker(lesson.minutes)),
+            text_tag("p", "kicker", kicker),
             text_tag("h1", "", &lesson.title),
             text_tag("p", "hook", &lesson.hook),
             sheet.ways(),
@@ -62,10 +66,7 @@ fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>]) -> Element {
         ))
         .holding(part(teach.board.len(), BOARD, vec![board]))
         .holding(part(lesson.predictions.len(), VOTES, votes))
-        .holding(cards::table(lesson).map(|table| {
-            let section = tag("section", "", [heading(CARDS_SORTED), table]);
-            section.holding(cards::tempting(lesson))
-        }))
+        .holding(sorted.map(|sorted| sorted.holding(cards::tempting(lesson))))
         .holding(debate::debated(lesson, RunLinks::Site))
         .holding(debate::pinned(lesson, RunLinks::Site))
         .holding(part(discussion.children.len(), DISCUSS, vec![discussion]))
@@ -87,7 +88,7 @@ impl TeacherSheet<'_> {
     fn ways(&self) -> Element {
         let wall = address(self.lesson, Link { present: true, ..run_link(self.lesson, BASE) });
         let leaf = format!("../{}", worksheet_file(self.lesson));
-        tag("p", "ways", [link(&wall, ON_THE_WALL), plain(" · "), link(&leaf, HAND_OUT)])
+        tag("p", "ways", [link(ON_THE_WALL, wall), plain(" · "), link(HAND_OUT, leaf)])
     }
 
     fn script(&self) -> Element {
@@ -105,14 +106,8 @@ impl TeacherSheet<'_> {
             let minute = text_tag("td", "time", format!("{}:00", cues[0].minute));
             tag("tr", "", [minute, tag("td", "", cues.iter().flat_map(cue))])
         };
-        let head = [MINUTE, SAY_THIS].map(|w| text_tag("th", "", w).with("scope", "col"));
-        let head = tag("thead", "", [tag("tr", "", head)]);
-        let body = tag(
-            "tbody",
-            "",
-            self.lesson.teach.script.chunk_by(|a, b| a.minute == b.minute).map(row),
-        );
-        tag("table", "events script", [head, body])
+        let rows = self.lesson.teach.script.chunk_by(|a, b| a.minute == b.minute).map(row);
+        headed_table("events script", &[MINUTE, SAY_THIS], rows)
     }
 
     fn beat(&self, beat: &Beat) -> Element {
@@ -135,23 +130,16 @@ impl TeacherSheet<'_> {
         );
         let at = event.and_then(|(run, e)| run.record.events.get(e.0 as usize)).map(|e| e.at);
         let at = at.map_or_else(String::new, |at| format!(", {}", narrate::moment(at)));
-        let named = format!("{title}{at}");
-        tag(
-            "span",
-            "",
-            [
-                link(&to, &named),
-                plain(" "),
-                text_tag("code", "paper", to.trim_start_matches("../")),
-            ],
-        )
+        let spelled = text_tag("code", "paper", to.trim_start_matches("../"));
+        tag("span", "", [link(format!("{title}{at}"), to), plain(" "), spelled])
     }
 
     /// A question for a class vote, with the misconception behind each wrong answer.
     fn vote(&self, number: usize, question: &Predict, run: Option<&Run>) -> Element {
         let right = run.and_then(|run| decided(question, run));
         let answers = shuffled(self.lesson, question).map(|(i, answer)| {
-            let meaning = if right == Some(i) { came_true() } else { behind(answer) };
+            let meaning =
+                if right == Some(i) { text_tag("strong", "", CAME_TRUE) } else { behind(answer) };
             tag("li", "", [plain(format!("{}. ", answer.text.trim_end_matches('.'))), meaning])
         });
         let title = self.lesson.variant(&question.variant).map_or("", |v| v.title.as_str());
@@ -191,31 +179,15 @@ impl TeacherSheet<'_> {
     }
 }
 
-fn came_true() -> Element {
-    text_tag("strong", "", CAME_TRUE)
-}
-
 fn behind(answer: &Answer) -> Element {
     let thought = answer.misconception.as_deref().map(mistaken_belief).map(belief_note);
     let reply = answer.why.as_ref().map(|why| format!(" Your reply: {why}")).unwrap_or_default();
     text_tag("span", "quiet", thought.unwrap_or_default() + &reply)
 }
 
-fn link(to: &str, text: &str) -> Element {
-    text_tag("a", "", text).with("href", to)
-}
-
 /// The teacher's sheet of a lesson.
 pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
     let runs = Scenes::of(lesson).runs;
-    let title = teacher_title(&lesson.title);
+    let title = format!("{TEACHER}: {}", lesson.title);
     page(shell, &title, &lesson.hook, teacher(lesson, &runs))
-}
-
-fn teacher_kicker(minutes: u32) -> String {
-    format!("{TEACHER} · the whole lesson takes {minutes} min")
-}
-
-fn teacher_title(title: &str) -> String {
-    format!("{TEACHER}: {title}")
 }

@@ -9,6 +9,7 @@ use lockscope_state::problem::page_id;
 
 use crate::pages::card_picture::{HEIGHT, WIDTH, card_picture_file};
 use crate::pages::course::Tool;
+use crate::pages::elements::link;
 use crate::pages::teacher::TEACHER;
 use crate::pages::worksheet::worksheet_file;
 
@@ -43,8 +44,8 @@ pub fn with_picture(lesson: &Lesson, present: bool) -> Element {
     lesson_link(lesson, present).holding([picture])
 }
 
-/// A tool's title, hook and facts.
-fn tool_words(tool: Tool) -> [&'static str; 3] {
+/// A tool's card. `title` replaces the tool's own name.
+pub fn tool_card(tool: Tool, title: Option<&str>) -> Element {
     let [hook, facts] = match tool {
         Tool::Advisor => {
             ["Get a design for your job, and what it guarantees", "A few questions, 3 min"]
@@ -56,13 +57,7 @@ fn tool_words(tool: Tool) -> [&'static str; 3] {
             ["Build your own scenario, or rebuild an incident", "Starts from an example"]
         }
     };
-    [tool.title(), hook, facts]
-}
-
-/// A tool's card. `title` replaces the tool's own name.
-pub fn tool_card(tool: Tool, title: Option<&str>) -> Element {
-    let [name, hook, facts] = tool_words(tool);
-    card(link_to(tool.page()), title.unwrap_or(name), hook, facts.into())
+    card(link_to(tool.page()), title.unwrap_or(tool.title()), hook, facts.into())
 }
 
 pub fn link_to(address: &str) -> Element {
@@ -72,9 +67,7 @@ pub fn link_to(address: &str) -> Element {
 /// `static/home.js` marks a solved problem.
 pub fn problem_link(problem: &Problem) -> Element {
     let id = page_id(&problem.id);
-    text_tag("a", "", &problem.title)
-        .with("href", format!("lessons/{id}.html"))
-        .with("data-lesson", id)
+    link(&problem.title, format!("lessons/{id}.html")).with("data-lesson", id)
 }
 
 /// An unlisted lesson. `static/home.js` shows it only to a reader who has finished it, and lets the

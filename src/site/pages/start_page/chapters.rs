@@ -1,6 +1,7 @@
 //! A course with chapters: its cards on the start page, its own view, and the end of its core.
 
 use lockscope_diagram::Element;
+use lockscope_documents::markup::details;
 use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 
@@ -87,8 +88,8 @@ fn chapter(number: usize, chapter: &Chapter, core: &Lesson, areas: &Areas<'_>) -
         tag("ul", "links", links.into_iter().map(|link| tag("li", "", [link])))
     };
     let folded = |title: &str, links: Vec<Element>| {
-        let summary = text_tag("summary", "", format!("{title} ({})", links.len()));
-        (!links.is_empty()).then(|| tag("details", "", [summary, list(links)]))
+        let summary = format!("{title} ({})", links.len());
+        (!links.is_empty()).then(|| details("", &summary, [list(links)]))
     };
     let deeper = Some(links(&chapter.lessons)).filter(|links| !links.is_empty());
     let more = tag(

@@ -6,8 +6,8 @@ use lockscope_homework::{self as homework, Assignment, Item};
 use lockscope_lesson::Lesson;
 use lockscope_problem::Problem;
 
-use super::cards::link_to;
 use crate::pages::course_map::{ClassPlan, PlanStep};
+use crate::pages::elements::{button, link};
 
 /// The address of the start page's stories.
 const STORIES: &str = "#/";
@@ -25,8 +25,8 @@ fn item(step: &PlanStep, lessons: &[Lesson], problems: &[Problem]) -> Element {
         .then(|| format!("lessons/{}.html?{}", homework::PAGE, Assignment::new("", items).query()));
     let address = step.page.as_deref().or(assignment.as_deref());
     let title = match address {
-        Some(address) => Element { text: step.title.clone(), ..link_to(address) },
-        None => text_tag("button", "", &step.title).with("type", "button"),
+        Some(address) => link(&step.title, address),
+        None => button("", &step.title),
     };
     let time = text_tag("span", "", format!("{} min", step.minutes));
     let item =
@@ -66,10 +66,10 @@ fn slide(step: &PlanStep, tasks: Vec<String>) -> Element {
         lines.push(step.text.clone());
     }
     let heading = match &step.page {
-        Some(page) => tag("h1", "", [Element { text: step.title.clone(), ..link_to(page) }]),
+        Some(page) => tag("h1", "", [link(&step.title, page)]),
         None => text_tag("h1", "", &step.title),
     };
-    let leave = text_tag("button", "quietly", "Leave").with("type", "button");
+    let leave = button("quietly", "Leave");
     let lines = tag("ul", "", lines.iter().map(|line| text_tag("li", "", line)));
     tag("div", "plan-slide", [heading, lines, leave.with("data-present", "leave")])
         .with("tabindex", "-1")

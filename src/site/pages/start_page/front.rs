@@ -9,6 +9,7 @@ use lockscope_state::strings::playground::TO_ARTICLE;
 use super::cards::{heading, lesson_link};
 use crate::pages::article_paths::ARTICLE;
 use crate::pages::course::{Course, Start};
+use crate::pages::elements::link;
 use crate::pages::still_playground::still_playground;
 
 const TITLE: &str = "Break a distributed lock";
@@ -36,17 +37,8 @@ pub fn start_button(course: &Course, lessons: &[&Lesson]) -> Option<Element> {
     Some(part.into_iter().fold(button, |button, part| button.with("data-after-story", part)))
 }
 
-/// The first view, without the lists that follow its button.
-pub fn view(
-    course: &Course,
-    lessons: &[&Lesson],
-    playground: Option<&Play>,
-    has_article: bool,
-) -> Element {
-    tag("div", "home-view", [hero(course, lessons, playground, has_article)])
-}
-
-fn hero(
+/// The top of the first view, without the lists that follow its button.
+pub fn hero(
     course: &Course,
     lessons: &[&Lesson],
     playground: Option<&Play>,
@@ -54,13 +46,12 @@ fn hero(
 ) -> Element {
     let lead = start_of(course, lessons).map_or(LEAD, |(start, _)| &start.lead);
     let button = start_button(course, lessons);
-    let links =
-        course.links.iter().map(|link| text_tag("a", "", &link.title).with("href", &link.url));
+    let links = course.links.iter().map(|own| link(&own.title, &own.url));
     let links = (!course.links.is_empty()).then(|| tag("p", "course-links", links));
     let title = course.title.as_deref().unwrap_or(TITLE);
     let lead = course.lead.as_deref().unwrap_or(lead);
     let Some(play) = playground else {
-        let article = text_tag("a", "", TO_ARTICLE).with("href", ARTICLE);
+        let article = link(TO_ARTICLE, ARTICLE);
         let heading =
             heading(title, lead).holding(has_article.then(|| tag("p", "to-article", [article])));
         return tag("div", "hero", [heading]).holding(button).holding(links);

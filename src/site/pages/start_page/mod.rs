@@ -12,6 +12,7 @@ mod front;
 mod groups;
 mod teachers;
 
+use lockscope_diagram::tag;
 use lockscope_lesson::Lesson;
 use lockscope_playground::Play;
 
@@ -43,7 +44,8 @@ pub(crate) fn start_page_of(
     let listed = Vec::from_iter(
         lessons.iter().copied().filter(|lesson| !course.unlisted.contains(&lesson.id)),
     );
-    let front = front::view(course, &listed, playground, areas.has_article);
+    let front =
+        tag("div", "home-view", [front::hero(course, &listed, playground, areas.has_article)]);
     let unlisted = lessons.iter().filter(|lesson| course.unlisted.contains(&lesson.id));
     let unlisted = unlisted.map(|lesson| cards::unlisted(lesson));
     let mut views = match &course.chapters_among(&listed)[..] {

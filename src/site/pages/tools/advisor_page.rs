@@ -4,6 +4,7 @@
 
 use lockscope_diagram::{Element, Still, StoryLayout, layout_story, still};
 use lockscope_documents::film_strip::verdict;
+use lockscope_documents::markup::{details, section};
 use lockscope_documents::prose::{plain, tag, text_tag};
 use lockscope_lesson::{BASE, Lesson};
 use serde_json::{Value, json};
@@ -11,6 +12,7 @@ use serde_json::{Value, json};
 use super::advisor::{Advisor, Code, Design, Example, Limit, Question};
 use super::lesson_run::{LessonRun, lesson_named};
 use super::statement::Claim;
+use crate::pages::elements::{button, link};
 use crate::pages::static_page::{Shell, page};
 
 const TITLE: &str = "Choose a design";
@@ -53,16 +55,9 @@ pub fn advisor_page(
     for limit in &advisor.limits {
         main.children.push(writer.limit(limit)?);
     }
-    main.children.push(
-        tag("section", "answered", [text_tag("h2", "", "Your answers"), tag("ol", "", [])])
-            .with("hidden", ""),
-    );
-    let comparison = [
-        text_tag("h2", "", SIDE_BY_SIDE),
-        text_tag("p", "quiet", LINKS_ARE_RUNS),
-        advisor.comparison.table(lessons)?,
-    ];
-    main.children.push(tag("section", "comparison", comparison));
+    main.children.push(section("answered", "Your answers", [tag("ol", "", [])]).with("hidden", ""));
+    let comparison = [text_tag("p", "quiet", LINKS_ARE_RUNS), advisor.comparison.table(lessons)?];
+    main.children.push(section("comparison", SIDE_BY_SIDE, comparison));
     Ok(page(shell, TITLE, ABOUT, main.with("data-rules", rules(advisor))))
 }
 
@@ -125,8 +120,7 @@ impl Writer<'_> {
             field(OWN_RESOURCE, "resource", "the warehouse system"),
             text_tag("button", "plain", "Go on"),
         ];
-        let own =
-            tag("details", "own-job", [text_tag("summary", "", OWN_JOB), tag("form", "", own)]);
+        let own = details("own-job", OWN_JOB, [tag("form", "", own)]);
         let asking = tag(
             "div",
             "",
@@ -177,19 +171,13 @@ impl Writer<'_> {
             }
             statement.children.extend([text_tag("dt", "", title), line]);
         }
-        let copy = text_tag("button", "plain needs-script", "Copy the guarantee")
-            .with("type", "button")
-            .with("data-copy", "");
+        let copy = button("plain needs-script", "Copy the guarantee").with("data-copy", "");
         let status = tag("p", "quiet", []).with("role", "status");
         let head = tag("div", "panel-head", [text_tag("h2", "", STATEMENT), copy]);
         let mut all = tag("div", "", [head, status, statement]);
         if let Some(scenario) = &design.scenario {
             let href = LessonRun::of(self.lessons, &format!("{scenario}/{BASE}"))?.href;
-            all.children.push(tag(
-                "p",
-                "more screen",
-                [text_tag("a", "", SCENARIO).with("href", href)],
-            ));
+            all.children.push(tag("p", "more screen", [link(SCENARIO, href)]));
         }
         Ok(all)
     }
@@ -198,7 +186,7 @@ impl Writer<'_> {
         let says = code.says.as_ref().map(|says| self.filled("p", "", says));
         let text = code.text.as_ref().map(|text| text_tag("pre", "", text.trim_end()));
         let manual = code.manual.as_ref().map(|address| {
-            let link = text_tag("a", "", MANUAL).with("href", address);
+            let link = link(MANUAL, address);
             tag("p", "more", [link.with("aria-label", format!("{MANUAL}: {}", code.title))])
         });
         let (frame, title) = if code.folded { ("details", "summary") } else { ("div", "h2") };
@@ -215,15 +203,14 @@ impl Writer<'_> {
     fn sources(&self, names: &[String]) -> Option<Element> {
         let sources = names.iter().filter_map(|name| self.advisor.sources.get(name));
         let list = tag("ul", "", sources.map(|source| text_tag("li", "", source)));
-        let sources = tag("details", "cited", [text_tag("summary", "", "Sources"), list]);
-        (!names.is_empty()).then_some(sources)
+        (!names.is_empty()).then(|| details("cited", "Sources", [list]))
     }
 
     fn lesson_links(&self, ids: &[String]) -> Result<Option<Element>, String> {
         let mut more = tag("p", "more", [plain("Lessons: ")]);
         for id in ids {
             let title = &lesson_named(self.lessons, id)?.title;
-            more.children.push(text_tag("a", "", title).with("href", format!("lessons/{id}.html")));
+            more.children.push(link(title, format!("lessons/{id}.html")));
         }
         Ok((!ids.is_empty()).then_some(more))
     }
@@ -242,8 +229,7 @@ impl Writer<'_> {
             ids.iter().filter_map(|id| self.advisor.limits.iter().find(|one| one.id == *id))
         {
             let title = tag("p", "", [text_tag("strong", "", &limit.title)]);
-            let parts = [text_tag("summary", "", &limit.case), title, self.advice(limit)?];
-            near.children.push(tag("details", "", parts));
+            near.children.push(details("", &limit.case, [title, self.advice(limit)?]));
         }
         Ok((!ids.is_empty()).then_some(near))
     }
@@ -290,8 +276,7 @@ impl Writer<'_> {
             text_tag("h2", "", &example.title),
             text_tag("p", "", &example.says),
         ];
-        let open = text_tag("a", "", "Open this run")
-            .with("href", href)
+        let open = link("Open this run", href)
             .with("aria-label", format!("Open this run: {}", example.title));
         Ok(tag("div", "example", caption).holding([
             still(&run, &picture, &Still::default()),
@@ -307,6 +292,5 @@ fn heading(heading: Element) -> Element {
 }
 
 fn choice(id: &str, text: &str) -> Element {
-    let button = text_tag("button", "", text).with("type", "button").with("value", id);
-    tag("li", "", [button])
+    tag("li", "", [button("", text).with("value", id)])
 }

@@ -2,12 +2,14 @@
 
 use lockscope_core::run::Link;
 use lockscope_diagram::{Element, tag, text_tag};
+use lockscope_documents::markup::details;
 use lockscope_documents::prose::address;
 use lockscope_lesson::Lesson;
 
 use super::interview::{Interview, Question, Section};
 use super::lesson_run::lesson_named;
 use super::plan::Plan;
+use crate::pages::elements::link;
 use crate::pages::static_page::{Shell, page};
 
 pub(super) const ANSWERS: &str = "Model answers";
@@ -32,10 +34,9 @@ impl Answers<'_> {
         }
         let mut questions = Vec::from_iter(&self.interview.questions);
         questions.sort_by_key(|question| question.name().to_lowercase());
-        let index = questions.into_iter().map(|question| {
-            let link = text_tag("a", "", question.name()).with("href", format!("#{}", question.id));
-            tag("li", "", [link])
-        });
+        let index = questions
+            .into_iter()
+            .map(|question| tag("li", "", [link(question.name(), format!("#{}", question.id))]));
         let index = tag("nav", "answer-index screen", [tag("ul", "", index)]);
         let top =
             [text_tag("h1", "", ANSWERS), index.with("id", INDEX).with("aria-label", "Index")];
@@ -46,7 +47,7 @@ impl Answers<'_> {
     }
 
     fn entry(&self, question: &Question) -> Result<Element, String> {
-        let back = text_tag("a", "", "Back to the index").with("href", format!("#{INDEX}"));
+        let back = link("Back to the index", format!("#{INDEX}"));
         let parts = [
             text_tag("h2", "", &question.text),
             text_tag("p", "", &question.answer),
@@ -81,22 +82,24 @@ impl Answers<'_> {
         let lesson = lesson_named(self.lessons, &question.lesson)?;
         let part =
             Link { lesson: lesson.id.clone(), part: question.part.clone(), ..Link::default() };
-        let run = text_tag("a", "", format!("The run: {}", lesson.title))
-            .with("href", format!("lessons/{}", address(lesson, part)));
+        let run = link(
+            format!("The run: {}", lesson.title),
+            format!("lessons/{}", address(lesson, part)),
+        );
         let note = question.note.iter().map(|note| text_tag("span", "quiet", format!(" {note}")));
         let code = question.code.iter().map(|page| ("The code", page));
         let see = question.see.iter().map(|reading| (&*reading.title, &reading.page));
         let pages = code.chain(see).filter(|(_, page)| self.plan.has_page(page));
-        let pages =
-            pages.map(|(title, to)| tag("li", "", [text_tag("a", "", title).with("href", to)]));
+        let pages = pages.map(|(title, to)| tag("li", "", [link(title, to)]));
         Ok(tag("ul", "further-reading", [tag("li", "", [run]).holding(note)]).holding(pages))
     }
 }
 
 /// The interviewer's next questions, each with its folded answer.
 pub(super) fn follow_ups(question: &Question) -> Element {
-    let folds = question.follow_ups.iter().map(|next| {
-        tag("details", "", [text_tag("summary", "", &next.text), text_tag("p", "", &next.answer)])
-    });
+    let folds = question
+        .follow_ups
+        .iter()
+        .map(|next| details("", &next.text, [text_tag("p", "", &next.answer)]));
     tag("div", "follow-ups", folds)
 }

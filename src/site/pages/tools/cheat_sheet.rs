@@ -6,6 +6,7 @@ use super::advisor::Advisor;
 use super::answers::Answers;
 use super::interview::Note;
 use super::interview_paths::MODEL_ANSWERS;
+use crate::pages::elements::link;
 use crate::pages::static_page::{Shell, page};
 
 const SHEET: &str = "Distributed locks on one page";
@@ -27,8 +28,7 @@ pub fn cheat_sheet(
     };
     let figures: Vec<Element> =
         sheet.diagrams.iter().map(|diagram| diagram.figure(lessons)).collect::<Result<_, _>>()?;
-    let apart = text_tag("a", "", "The model answers have a page of their own.")
-        .with("href", MODEL_ANSWERS);
+    let apart = link("The model answers have a page of their own.", MODEL_ANSWERS);
     let parts = [
         text_tag("h1", "", SHEET),
         tag("p", "lead screen", [text_tag("span", "", ABOUT), apart]),

@@ -1,12 +1,14 @@
 //! The table that sets the lock services and the designs without a lock side by side.
 
 use lockscope_diagram::Element;
+use lockscope_documents::markup::{headed_table, row_heading};
 use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 use serde::Deserialize;
 
 use super::lesson_run::{LessonRun, check_runs};
 use crate::names::{Entry, Names};
+use crate::pages::elements::link;
 
 const DESIGN: &str = "Design";
 
@@ -39,7 +41,7 @@ struct Cell {
 impl Cell {
     fn content(&self, lessons: &[Lesson]) -> Result<Element, String> {
         let Some(run) = &self.run else { return Ok(text_tag("span", "", &self.text)) };
-        Ok(text_tag("a", "", &self.text).with("href", LessonRun::of(lessons, run)?.href))
+        Ok(link(&self.text, LessonRun::of(lessons, run)?.href))
     }
 }
 
@@ -58,11 +60,9 @@ impl Comparison {
     /// The table. A cell that has a run links to it.
     pub fn table(&self, lessons: &[Lesson]) -> Result<Element, String> {
         let titles = [DESIGN].into_iter().chain(self.columns.iter().map(String::as_str));
-        let head =
-            tag("tr", "", titles.map(|title| text_tag("th", "", title).with("scope", "col")));
         let rows =
             self.rows.iter().map(|row| self.row(row, lessons)).collect::<Result<Vec<_>, _>>()?;
-        Ok(tag("table", "side-by-side", [tag("thead", "", [head]), tag("tbody", "", rows)]))
+        Ok(headed_table("side-by-side", &Vec::from_iter(titles), rows))
     }
 
     /// The same cells for a phone: one list for each column, so that the designs stay side by side.
@@ -81,7 +81,7 @@ impl Comparison {
 
     fn row(&self, row: &Row, lessons: &[Lesson]) -> Result<Element, String> {
         let class = if row.extra { "extra-row" } else { "" };
-        let mut line = tag("tr", class, [text_tag("th", "", &row.title).with("scope", "row")]);
+        let mut line = tag("tr", class, [row_heading(&row.title)]);
         for (cell, column) in row.cells.iter().zip(&self.columns) {
             // A phone shows each row as a list, with the column's name before each cell.
             line.children.push(tag("td", "", [cell.content(lessons)?]).with("data-column", column));

@@ -5,6 +5,7 @@
 
 use lockscope_core::run::Link;
 use lockscope_diagram::Element;
+use lockscope_documents::markup::details;
 use lockscope_documents::prose::{address, plain, tag, text_tag};
 use lockscope_lesson::Level;
 use lockscope_state::problem::page_id;
@@ -14,6 +15,7 @@ use super::interview::{Interview, Question};
 use super::interview_paths::{CHEAT_SHEET, MODEL_ANSWERS};
 use super::lesson_run::lesson_named;
 use super::plan::{Plan, QUESTIONS};
+use crate::pages::elements::{button, link};
 use crate::pages::static_page::{Shell, page};
 
 const TITLE: &str = "Interview";
@@ -52,15 +54,15 @@ fn short_round(interview: &Interview, size: usize) -> Element {
     let in_full = in_full.map(|one| (one.name(), format!("{MODEL_ANSWERS}#{}", one.id)));
     let pages = [(ANSWERS, MODEL_ANSWERS.into()), ("Cheat sheet", CHEAT_SHEET.into())];
     // `static/offline.js` keeps these pages together with this one.
-    let links = in_full.chain(pages).map(|(title, page)| {
-        tag("li", "", [text_tag("a", "", title).with("href", page).with("data-keep", "")])
-    });
+    let links = in_full
+        .chain(pages)
+        .map(|(title, page)| tag("li", "", [link(title, page).with("data-keep", "")]));
     tag("div", "", [tag("div", "needs-script", round), tag("ul", "further-reading", links)])
 }
 
 fn overview(interview: &Interview, plan: &Plan) -> Element {
     let row = |question: &&Question| {
-        let link = text_tag("a", "", &question.text).with("href", format!("#{}", question.id));
+        let link = link(&question.text, format!("#{}", question.id));
         tag("li", "", [link, tag("span", "quiet", [])])
     };
     let list = |questions: &[&Question]| tag("ol", "question-list", questions.iter().map(row));
@@ -92,9 +94,7 @@ fn answering() -> Element {
     let clock = [
         text_tag("span", "", "0:00").with("id", "clock").with("role", "timer"),
         text_tag("span", "quiet", "A good answer takes about a minute."),
-        text_tag("button", "link", "Stop the clock")
-            .with("type", "button")
-            .with("id", "stop-clock"),
+        button("link", "Stop the clock").with("id", "stop-clock"),
     ];
     let field = Element::new("textarea").with("id", "own-answer").with("rows", 4);
     let ways = [
@@ -135,9 +135,8 @@ fn model_answer(question: &Question, answers: &Answers<'_>) -> Result<Element, S
             [Element::new("input").with("type", "checkbox"), text_tag("span", "", point)],
         )
     });
-    let sources =
-        [text_tag("summary", "", "Sources"), text_tag("p", "", question.sources.join("; "))];
-    let sources = (!question.sources.is_empty()).then(|| tag("details", "quiet", sources));
+    let sources = text_tag("p", "", question.sources.join("; "));
+    let sources = (!question.sources.is_empty()).then(|| details("quiet", "Sources", [sources]));
     let run = Link {
         lesson: lesson.id.clone(),
         level: (question.part.is_none() && lesson.task(Level::Help).is_some())
@@ -161,8 +160,8 @@ fn model_answer(question: &Question, answers: &Answers<'_>) -> Result<Element, S
             "p",
             "onward spoken",
             [
-                text_tag("button", "primary needs-script", "Next question").with("type", "button"),
-                text_tag("a", "", "Cheat sheet").with("href", CHEAT_SHEET),
+                button("primary needs-script", "Next question"),
+                link("Cheat sheet", CHEAT_SHEET),
                 all_questions(),
             ],
         ),
@@ -193,5 +192,5 @@ fn result_note() -> Element {
 }
 
 fn all_questions() -> Element {
-    text_tag("a", "", "All questions").with("href", "#")
+    link("All questions", "#")
 }

@@ -27,6 +27,5 @@ pub(crate) use interview_page::interview_page;
 pub(crate) use interview_paths::{CHEAT_SHEET, MODEL_ANSWERS};
 pub(crate) use lesson_run::lesson_named;
 pub(crate) use plan::Plan;
-pub use scenario_page::sandbox_page;
 pub(crate) use scenario_page::{program_page, scenario_page};
 pub use statement::Claim;

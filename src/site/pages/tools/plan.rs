@@ -11,6 +11,7 @@ use super::interview_paths::CHEAT_SHEET;
 use crate::contents::Contents;
 use crate::pages::article_paths::{ARTICLE, WALK_THROUGH};
 use crate::pages::course::{Course, Tool};
+use crate::pages::elements::link;
 
 /// The id of the heading above the spoken questions.
 pub(super) const QUESTIONS: &str = "spoken-questions";
@@ -19,11 +20,9 @@ const FENCING_PROBLEM: &str = "pause";
 /// The kind of the step that needs a keyboard. The plan is complete without it.
 const OPTIONAL: &str = "problem";
 
-/// What the site has for the study plan. The default plan has only the questions and the cheat
-/// sheet.
-#[derive(Default)]
+/// What the site has for the study plan.
 pub struct Plan {
-    site: Option<Arc<Contents>>,
+    site: Arc<Contents>,
     /// The ids of the lessons that lead to the interview room.
     core: Vec<String>,
     core_minutes: u32,
@@ -51,7 +50,7 @@ impl Plan {
         let path = paths.find(|path| path.door == Some(Tool::Interview));
         let chapters = course.chapters_among(&lessons).first().map(|_| "#/lessons".into());
         Plan {
-            site: Some(site.clone()),
+            site: site.clone(),
             core_minutes: core.iter().map(|lesson| lesson.minutes).sum(),
             core: core.iter().map(|lesson| lesson.id.clone()).collect(),
             more_lessons: chapters.or(path.map(|path| format!("#/path/{}", path.id))),
@@ -60,12 +59,12 @@ impl Plan {
 
     /// Whether the site has the page that `address` leads to.
     pub(super) fn has_page(&self, address: &str) -> bool {
-        self.site.as_ref().is_some_and(|site| site.has_page(address))
+        self.site.has_page(address)
     }
 
     /// The page of the problem with this id, if the site has that problem.
     pub(super) fn problem_page(&self, id: &str) -> Option<String> {
-        let has_it = self.site.as_ref()?.problems.iter().any(|problem| problem == id);
+        let has_it = self.site.problems.iter().any(|problem| problem == id);
         has_it.then(|| format!("lessons/{}.html", page_id(id)))
     }
 
@@ -77,17 +76,16 @@ impl Plan {
         let next = text_tag("a", "plain", format!("Next: {}", steps[0].title));
         let next = next.with("href", &steps[0].page).with("id", "next-step");
         let rows = steps.into_iter().map(|step| {
-            let link = text_tag("a", "", step.title).with("href", step.page);
+            let link = link(step.title, step.page);
             let about = text_tag("span", "quiet", format!("{}. {} min", step.about, step.minutes));
             let parts = [link, about, tag("b", "", [])];
             tag("li", "", parts).with("data-step", step.kind)
         });
         let list = tag("ol", "plan", rows).with("data-lessons", self.core.join(" "));
-        let link = |words: &str, page: &str| text_tag("a", "", words).with("href", page);
         let further = self
             .more_lessons
             .iter()
-            .map(|route| link("More lessons", &format!("index.html{route}")));
+            .map(|route| link("More lessons", format!("index.html{route}")));
         let advisor = self
             .has_page(Tool::Advisor.page())
             .then(|| link(Tool::Advisor.title(), Tool::Advisor.page()));
@@ -114,9 +112,8 @@ impl Plan {
             step("lessons", "Take the core lessons", about, self.core_minutes, &page)
         });
         // A lesson with the quiz's id has its address.
-        let is_free = |site: &Arc<Contents>| site.lessons.iter().all(|lesson| lesson.id != QUIZ);
-        let has_quiz =
-            self.has_page("lessons/quiz.html") && self.site.as_ref().is_some_and(is_free);
+        let is_free = self.site.lessons.iter().all(|lesson| lesson.id != QUIZ);
+        let has_quiz = self.has_page("lessons/quiz.html") && is_free;
         let (has_article, spoken) = (self.has_page(ARTICLE), format!("#{QUESTIONS}"));
         let steps = [
             has_article.then(|| {

@@ -3,15 +3,11 @@
 use lockscope_documents::prose::{tag, text_tag};
 use lockscope_lesson::Lesson;
 
+use crate::pages::header::header;
 use crate::pages::opening::{loading, trouble_note};
 use crate::pages::static_page::{Shell, app, document};
 
 const NO_SCRIPTS: &str = "This page needs JavaScript. The lessons open without it.";
-
-/// The sandbox's page.
-pub fn sandbox_page(sandbox: &Lesson, shell: &Shell<'_>) -> String {
-    scenario_page(sandbox, shell)
-}
 
 pub fn scenario_page(scenario: &Lesson, shell: &Shell<'_>) -> String {
     program_page(&scenario.title, &scenario.hook, shell)
@@ -27,5 +23,5 @@ pub fn program_page(title: &str, about: &str, shell: &Shell<'_>) -> String {
         trouble_note(),
     ];
     let static_part = tag("div", "static-part", [tag("main", "shell", parts)]);
-    document(shell, title, about, [static_part, app()])
+    document(shell, title, about, &header(shell.home, false), [static_part, app()])
 }

@@ -12,6 +12,7 @@ use serde::Deserialize;
 
 use super::lesson_run::LessonRun;
 use crate::names::{Entry, Names};
+use crate::pages::elements::link;
 
 /// Three diagrams of this width fit across a sheet of A4, with letters of 9 pt.
 const WIDTH: usize = 224;
@@ -90,7 +91,7 @@ impl Whiteboard {
     /// The title, the diagram and the algorithm's steps.
     pub fn figure(&self, lessons: &[Lesson]) -> Result<Element, String> {
         let LessonRun { run, href } = LessonRun::of(lessons, &self.run)?;
-        let title = tag("h2", "", [text_tag("a", "", &self.title).with("href", href)]);
+        let title = tag("h2", "", [link(&self.title, href)]);
         let diagram = self.diagram(&run)?;
         let steps = Cluster::of(Rc::new(run))
             .steps(Moment::default(), &Options { tokens: true, ..Options::default() });

@@ -8,8 +8,9 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_diagram::Element;
+use lockscope_documents::markup::section;
 use lockscope_documents::prose::{Prose, plain, tag, text_tag};
-use lockscope_documents::questions::{NONE_OF_THESE, PrintedQuestion, decided, shuffled};
+use lockscope_documents::questions::{PrintedQuestion, right_answer, shuffled};
 use lockscope_documents::scenes::Scenes;
 use lockscope_homework::strings::TEACHERS;
 use lockscope_lesson::{BASE, Lesson, Predict};
@@ -17,6 +18,7 @@ use lockscope_state::story::script::Script;
 use stop::{MEDIUM, SMALL, Stop};
 
 use super::static_page::{Shell, page};
+use crate::pages::elements::{button, link};
 use crate::terms::Term;
 
 /// The folder of the hand-outs in a site.
@@ -115,9 +117,7 @@ impl Item<'_> {
     fn answer(&self) -> Element {
         let answer = match self {
             Item::Choose(stop, question) => {
-                let right = decided(question, stop.run).map(|index| &question.answers[index].text);
-                let right = right.map_or(NONE_OF_THESE, |text| text.trim_end_matches('.'));
-                text_tag("p", "", format!("{right}. {SEE_VOTE}"))
+                text_tag("p", "", format!("{}. {SEE_VOTE}", right_answer(question, Some(stop.run))))
             }
             Item::Draw(stop) => stop.outcome(),
             Item::Explain(_, answer) => text_tag("p", "", *answer),
@@ -168,14 +168,14 @@ pub fn worksheet_page(lesson: &Lesson, terms: &[Term], shell: &Shell<'_>) -> Str
     });
     let sheet = lesson.has_teacher_sheet().then(|| {
         let address = format!("../lessons/{}-teacher.html#hand-out", lesson.stem());
-        text_tag("a", "", "Teacher’s sheet").with("href", address)
+        link("Teacher’s sheet", address)
     });
     let note = format!("{NOTE}{}", if sheet.is_some() { ANSWERS_NOTE } else { "" });
-    let print = text_tag("button", "primary", "Print").with("type", "button").with("id", "print");
-    let ways = [print.with("hidden", "")].into_iter().chain(sheet).chain([
-        text_tag("a", "", TEACHERS).with("href", format!("{}#/teachers", shell.home)),
-        text_tag("span", "", note),
-    ]);
+    let print = button("primary", "Print").with("id", "print");
+    let ways = [print.with("hidden", "")]
+        .into_iter()
+        .chain(sheet)
+        .chain([link(TEACHERS, format!("{}#/teachers", shell.home)), text_tag("span", "", note)]);
     let main = tag("main", "two-pages", [tag("p", "ways screen", ways)]).holding(sides);
     page(shell, &format!("Hand-out: {}", lesson.title), &lesson.hook, main)
 }
@@ -184,7 +184,7 @@ pub fn worksheet_page(lesson: &Lesson, terms: &[Term], shell: &Shell<'_>) -> Str
 pub(super) fn answers(lesson: &Lesson, runs: &[Option<Rc<Run>>]) -> (Element, Vec<String>) {
     with_items(lesson, runs, |_, items| {
         let list = tag("ol", "questions", items.iter().map(Item::answer));
-        let section = tag("section", "leaf", [text_tag("h2", "", ANSWERS), list]);
+        let section = section("leaf", ANSWERS, [list]);
         (section.with("id", "hand-out"), items.iter().map(|item| item.question().into()).collect())
     })
 }

@@ -63,7 +63,7 @@ impl<'l> Stop<'l> {
     pub fn instead_of_empty(&self, runs: &'l [Option<Rc<Run>>]) -> Option<Self> {
         let (lesson, (picture, _)) = (self.lesson, self.layout(LARGE));
         let height = picture.y_of(self.time_of(self.event)) - picture.header_height;
-        let (beat, _) = self.deed().filter(|_| height < LEAST_HEIGHT)?;
+        let beat = self.deed().filter(|_| height < LEAST_HEIGHT)?;
         let run = runs.get(lesson.variant_index(&beat.variant)?)?.as_deref()?;
         let event = anchor(run, &beat.at.text).ok()?;
         Some(Stop { run, question: None, variant: &beat.variant, event, ..*self })
@@ -76,7 +76,7 @@ impl<'l> Stop<'l> {
 
     /// Like `words`, after the variant's title, which says how this run differs from the lesson's others.
     pub fn situation(&self) -> Element {
-        let variant = self.lesson.variants.iter().find(|variant| variant.name == self.variant);
+        let variant = self.lesson.variant(self.variant);
         let title =
             variant.filter(|_| self.lesson.variants.len() > 1).map(|variant| &variant.title);
         let lead = title.map(|title| text_tag("p", "", format!("This run: {title}.")));
@@ -93,14 +93,11 @@ impl<'l> Stop<'l> {
         known.map(|(beat, _)| beat).collect()
     }
 
-    /// The part whose deed begins this run, and the deed's button.
-    fn deed(&self) -> Option<(&'l Beat, &'l str)> {
+    /// The part whose deed begins this run.
+    fn deed(&self) -> Option<&'l Beat> {
         let mut earlier =
             self.lesson.story().iter().take_while(|beat| beat.variant != self.variant);
-        earlier.find_map(|beat| {
-            let deed = beat.deed.as_ref().filter(|deed| deed.variant == self.variant)?;
-            Some((beat, deed.button.as_str()))
-        })
+        earlier.find(|beat| beat.deed.as_ref().is_some_and(|deed| deed.variant == self.variant))
     }
 
     /// The steps of the clients. No client has its badge on one, because that could tell the answer.
