@@ -3,7 +3,8 @@
 use lockscope_lesson::Lesson;
 
 use crate::files::Files;
-use crate::outline::{Layout, Outline};
+use crate::layout::Layout;
+use crate::outline::Outline;
 use crate::program::Program;
 use crate::{boot_tags, offline};
 
@@ -46,7 +47,7 @@ impl Site {
     /// The base lacks a file.
     pub fn finish(&mut self, program: &Program, offline: bool) -> Result<(), String> {
         let Site { files, lessons, layout, .. } = self;
-        let release = layout.release(lessons, program, offline, files);
+        let release = boot_tags::Release::new(layout, lessons, program, offline, files);
         let id = boot_tags::id(files);
         for path in Vec::from_iter(files.keys().filter(|path| path.ends_with(".html")).cloned()) {
             let page = String::from_utf8_lossy(&files[&path]);

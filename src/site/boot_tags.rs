@@ -6,47 +6,36 @@ use std::collections::BTreeSet;
 
 use lockscope_diagram::{Element, text_tag};
 use lockscope_lesson::Lesson;
-use lockscope_problem::Problem;
 use lockscope_state::problem::page_id;
 
-use super::article::Articles;
 use super::files::{Files, content_hash, versioned};
+use super::layout::Layout;
+use super::lessons;
 use super::playground::PACKED;
 use super::program::{Program, WORKBENCH};
-use super::scripts::{Imports, address_of};
+use super::scripts::address_of;
 use super::style_sheet;
-use super::tools::Tools;
+use crate::pages::elements::meta;
 use crate::pages::header::{AREAS, SHORTCUT};
 use crate::pages::tools::{CHEAT_SHEET, MODEL_ANSWERS};
 use crate::pages::{
-    ARTICLE, Areas, BUILD_TAGS, Course, FIGURE_PAGES, HAND_OUTS, NOT_FOUND, SUMMARY_ROUTE,
-    SUMMARY_TITLE, Tool, WALK_THROUGH, html, report,
+    ARTICLE, BUILD_TAGS, Course, FIGURE_PAGES, HAND_OUTS, NOT_FOUND, SUMMARY_ROUTE, SUMMARY_TITLE,
+    Tool, WALK_THROUGH, html, report,
 };
+
+/// The only script that a browser runs when it opens the page as a file.
+const FROM_FILE: &str = "from-file.js";
 
 /// What the tags say.
 pub struct Release<'r> {
+    /// The site's course, tools and other parts.
+    pub layout: &'r Layout,
     /// The program.
     pub program: &'r Program,
-    /// The modules that the boot script imports.
-    pub imports: &'r Imports,
     /// The newest edition of each lesson.
     pub lessons: &'r [Lesson],
     /// The version of the packed lessons.
     pub lessons_version: String,
-    /// The pages beside the lessons.
-    pub tools: &'r Tools,
-    /// The articles.
-    pub articles: Option<&'r Articles>,
-    /// The problems.
-    pub problems: &'r [Problem],
-    /// The lessons that the quiz asks about.
-    pub quizzed: &'r BTreeSet<String>,
-    /// The system with which the start page's playground opens.
-    pub playground: Option<&'r str>,
-    /// The course.
-    pub course: &'r Course,
-    /// The pages of lessons in the course's language.
-    pub translated: &'r BTreeSet<String>,
     /// Whether the pages save the site for offline use.
     pub offline: bool,
 }
@@ -61,25 +50,36 @@ struct ProgramPage<'r> {
 }
 
 impl<'r> Release<'r> {
+    pub fn new(
+        layout: &'r Layout,
+        lessons: &'r [Lesson],
+        program: &'r Program,
+        offline: bool,
+        files: &Files,
+    ) -> Self {
+        Release { layout, program, lessons, lessons_version: lessons::version(files), offline }
+    }
+
     fn page(&self, id: &str) -> Option<ProgramPage<'r>> {
-        if let Some(problem) = self.problems.iter().find(|problem| page_id(&problem.id) == id) {
+        let Layout { course, tools, articles, problems, quizzed, .. } = self.layout;
+        if let Some(problem) = problems.iter().find(|problem| page_id(&problem.id) == id) {
             let chunks = self.program.files_of([problem.system(), WORKBENCH].into_iter());
             let mut facts = vec![("data-kind", "problem".into())];
             facts.extend(
-                self.tools.sandbox.as_ref().map(|_| ("data-sandbox", Tool::Sandbox.page().into())),
+                tools.sandbox.as_ref().map(|_| ("data-sandbox", Tool::Sandbox.page().into())),
             );
             return Some(ProgramPage { id: id.into(), chunks, facts, preview: None });
         }
         let has_id = |lesson: &&Lesson| lesson.id == id;
         let listed = self.lessons.iter().find(has_id);
         let then = |tool: Tool| {
-            self.tools
+            tools
                 .all
                 .contains(&tool)
                 .then(|| ("data-then", format!("{} {}", tool.page(), tool.title())))
         };
-        if id == QUIZ && !self.quizzed.is_empty() {
-            let quizzed = self.lessons.iter().filter(|lesson| self.quizzed.contains(&lesson.id));
+        if id == QUIZ && !quizzed.is_empty() {
+            let quizzed = self.lessons.iter().filter(|lesson| quizzed.contains(&lesson.id));
             let chunks =
                 self.program.files_of(quizzed.map(|lesson| lesson.scenario.system.as_str()));
             let facts = [("data-draws-round", String::new())]
@@ -93,21 +93,22 @@ impl<'r> Release<'r> {
             let facts = vec![("data-kind", id.into())];
             return Some(ProgramPage { id: id.into(), chunks, facts, preview: None });
         }
-        let of_article = self.articles.into_iter().flat_map(|articles| &articles.scenarios);
-        let mut scenarios = self.tools.sandbox.iter().chain(&self.tools.designs).chain(of_article);
+        let of_article = articles.iter().flat_map(|articles| &articles.scenarios);
+        let mut scenarios = tools.sandbox.iter().chain(&tools.designs).chain(of_article);
         let lesson = scenarios.find(has_id).or(listed)?;
         // Of several problems about a lesson, the last one needs all that it teaches.
-        let problem = self.problems.iter().rfind(|problem| problem.lesson.as_deref() == Some(id));
-        let is_last = self.course.chapter_of(id, self.lessons).is_some_and(|(own, all)| own == all);
+        let problem = problems.iter().rfind(|problem| problem.lesson.as_deref() == Some(id));
+        let is_last = course.chapter_of(id, self.lessons).is_some_and(|(own, all)| own == all);
         let summary = is_last.then(|| ("data-then", format!("{SUMMARY_ROUTE} {SUMMARY_TITLE}")));
         let facts = [
             listed.filter(|one| one.report.is_none()).map(|_| ("data-in-course", String::new())),
-            summary.or_else(|| self.course.tool_after(id).and_then(then)),
+            summary.or_else(|| course.tool_after(id).and_then(then)),
             self.challenges_of(id).map(|lines| ("data-challenges", lines)),
-            self.quizzed
-                .contains(id)
-                .then(|| ("data-quiz", format!("lessons/{QUIZ}.html?lesson={id}"))),
-            self.articles.and_then(|all| all.invitations(id)).map(|lines| ("data-figures", lines)),
+            quizzed.contains(id).then(|| ("data-quiz", format!("lessons/{QUIZ}.html?lesson={id}"))),
+            articles
+                .as_ref()
+                .and_then(|all| all.invitations(id))
+                .map(|lines| ("data-figures", lines)),
             problem.map(|one| ("data-problem", format!("#/lesson/{}", page_id(&one.id)))),
         ];
         Some(ProgramPage {
@@ -120,7 +121,7 @@ impl<'r> Release<'r> {
 
     /// A line for each challenge of this lesson. `src/web/view/story/challenge.rs` reads them.
     fn challenges_of(&self, id: &str) -> Option<String> {
-        let all = self.course.challenges_among(self.lessons);
+        let all = self.layout.course.challenges_among(self.lessons);
         let own = all.iter().enumerate().filter(|(_, (challenge, _))| challenge.lesson == id);
         let lines = Vec::from_iter(own.map(|(index, (challenge, _))| {
             let next = all
@@ -154,203 +155,175 @@ pub fn complete(
     release: &Release<'_>,
     files: &Files,
 ) -> Result<String, String> {
-    let stamp = html(&meta("name", "lockscope-build", id));
-    let mut tags = stamp + &tags_of(path, release, files)? + &no_script_style(path, files)?;
+    let writer = TagWriter { release, files, up: "../".repeat(path.matches('/').count()) };
+    let mut tags = vec![meta("name", "lockscope-build", id)];
+    tags.extend(writer.page_tags(path)?);
+    // The media query `scripting` would do the same, but only from Chrome 120 on.
+    tags.push(Element::new("noscript").holding([writer.style("no-script.css")?]));
     // The page for a wrong address does not know its own path.
     if release.offline && page.contains(AREAS) && path != NOT_FOUND {
-        tags += &offline_script(path, release);
+        tags.push(writer.offline_script());
     }
-    let areas = Areas {
-        lessons: release.lessons,
-        tools: &release.tools.all,
-        problems: release.problems,
-        has_article: release.articles.is_some(),
-        has_challenges: !release.course.challenges_among(release.lessons).is_empty(),
-    };
+    let tags: String = tags.iter().map(html).collect();
+    let areas = release.layout.areas(release.lessons);
     let page = page.replacen(BUILD_TAGS, &tags, 1).replacen(AREAS, &areas.links(path), 1);
-    let Course { address, repository, .. } = release.course;
+    let course @ Course { address, repository, .. } = &release.layout.course;
     let lesson = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
-    let chapter = lesson.and_then(|id| release.course.chapter_of(id, release.lessons));
+    let chapter = lesson.and_then(|id| course.chapter_of(id, release.lessons));
     let chapter = chapter.map(|(own, all)| {
         html(&text_tag("span", "chapter-number", format!("Chapter {own} of {all}")))
     });
     let page = page.replacen(SHORTCUT, &chapter.unwrap_or_else(|| areas.shortcut(path)), 1);
     let page = report::with_address(&page, path, address.as_deref(), repository.as_deref());
-    let is_translated = path == "index.html" || release.translated.contains(path);
-    Ok(match release.course.language.as_deref().filter(|_| is_translated) {
+    let is_translated = path == "index.html" || release.layout.translated.contains(path);
+    Ok(match course.language.as_deref().filter(|_| is_translated) {
         Some(tag) => page.replacen("<html lang=\"en\"", &format!("<html lang=\"{tag}\""), 1),
         None => page,
     })
 }
 
-/// The script that keeps a page for offline use. Other scripts import it by the same address.
-fn offline_script(path: &str, release: &Release<'_>) -> String {
-    let address =
-        "../".repeat(path.matches('/').count()) + &address_of("offline.js", release.imports);
-    html(&Element::new("script").with("type", "module").with("id", "saves").with("src", address))
+/// Writes the tags of one page.
+struct TagWriter<'w> {
+    release: &'w Release<'w>,
+    files: &'w Files,
+    /// The way from the page to the site's folder.
+    up: String,
 }
 
-/// The media query `scripting` would do the same, but only from Chrome 120 on.
-fn no_script_style(path: &str, files: &Files) -> Result<String, String> {
-    let address = "../".repeat(path.matches('/').count()) + &versioned("no-script.css", files)?;
-    let link = Element::new("link").with("rel", "stylesheet").with("href", address);
-    Ok(html(&Element::new("noscript").holding([link])))
-}
-
-/// The tags that start a page's scripts. A page that is only read has none.
-fn tags_of(path: &str, release: &Release<'_>, files: &Files) -> Result<String, String> {
-    let tool_style = |up: &str| {
-        let address = versioned(style_sheet::TOOLS, files)?;
-        let link = Element::new("link").with("rel", "stylesheet");
-        Ok::<_, String>(html(&link.with("href", format!("{up}{address}"))))
-    };
-    let module = |name| {
-        let script = Element::new("script").with("type", "module");
-        Ok::<_, String>(html(&script.with("src", versioned(name, files)?)))
-    };
-    // The advisor and the interview room have scripts of their own in place of the boot script.
-    let own_script = |name| {
-        let script = boot_script(release, None, files)?.with("src", versioned(name, files)?);
-        Ok(tool_style("")? + &html(&script) + &html(&from_file("", files)?))
-    };
-    let id = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
-    let page = id.and_then(|id| release.page(id));
-    match path {
-        "index.html" => tags(release, None, files),
-        ARTICLE | WALK_THROUGH => article_tags(path, "", release, files),
-        _ if path.starts_with(FIGURE_PAGES) => article_tags(ARTICLE, "../", release, files),
-        _ if path.starts_with(HAND_OUTS) => worksheet_tags(files),
-        report::ABOUT => module("report.js"),
-        CHEAT_SHEET | MODEL_ANSWERS => Ok(tool_style("")? + &module("print-folds.js")?),
-        _ if path == Tool::Advisor.page() => own_script("advisor.js"),
-        _ if path == Tool::Interview.page() => own_script("interview.js"),
-        _ if page.is_none() => Ok(String::new()),
-        _ if path == Tool::Sandbox.page() => {
-            Ok(tool_style("../")? + &tags(release, page.as_ref(), files)?)
+impl TagWriter<'_> {
+    /// The tags that start a page's scripts. A page that is only read has none.
+    fn page_tags(&self, path: &str) -> Result<Vec<Element>, String> {
+        let tool_style = || self.style(style_sheet::TOOLS);
+        // The advisor and the interview room have scripts of their own in place of the boot script.
+        let own_script = |name| {
+            let script = self.boot_script(None)?.with("src", self.address(name)?);
+            Ok(vec![tool_style()?, script, self.deferred(FROM_FILE)?])
+        };
+        let id = path.strip_prefix("lessons/").and_then(|file| file.strip_suffix(".html"));
+        let page = id.and_then(|id| self.release.page(id));
+        match path {
+            "index.html" => self.program_tags(None),
+            ARTICLE | WALK_THROUGH => self.article_tags(path),
+            _ if path.starts_with(FIGURE_PAGES) => self.article_tags(ARTICLE),
+            _ if path.starts_with(HAND_OUTS) => {
+                Ok(vec![self.style("worksheet.css")?, self.deferred("worksheet.js")?])
+            }
+            report::ABOUT => Ok(vec![self.module("report.js")?]),
+            CHEAT_SHEET | MODEL_ANSWERS => Ok(vec![tool_style()?, self.module("print-folds.js")?]),
+            _ if path == Tool::Advisor.page() => own_script("advisor.js"),
+            _ if path == Tool::Interview.page() => own_script("interview.js"),
+            _ if page.is_none() => Ok(Vec::new()),
+            _ if path == Tool::Sandbox.page() => {
+                Ok([vec![tool_style()?], self.program_tags(page.as_ref())?].concat())
+            }
+            _ => self.program_tags(page.as_ref()),
         }
-        _ => tags(release, page.as_ref(), files),
+    }
+
+    /// The style, script and preview tags of an article or a figure page. The script is `async`, so
+    /// the first figure works while the rest of the page loads. `article` is the page whose preview
+    /// image to use.
+    fn article_tags(&self, article: &str) -> Result<Vec<Element>, String> {
+        let style = self.style(style_sheet::ARTICLE)?;
+        let script = module_script().with("async", "").with("src", self.address("figure.js")?);
+        let picture = format!("previews/{}", article.replace(".html", ".png"));
+        Ok([style, script].into_iter().chain(self.preview_tags(&picture)).collect())
+    }
+
+    /// The meta tags that make `picture` the page's link preview. Empty if the site lacks that file.
+    fn preview_tags(&self, picture: &str) -> Vec<Element> {
+        if !self.files.contains_key(picture) {
+            return Vec::new();
+        }
+        let address = self.release.layout.course.address.as_deref();
+        let site =
+            address.map_or(self.up.clone(), |site| format!("{}/", site.trim_end_matches('/')));
+        vec![
+            meta("property", "og:image", &(site + picture)),
+            meta("name", "twitter:card", "summary_large_image"),
+        ]
+    }
+
+    /// The tags of a page in `lessons/`, or else of the start page.
+    fn program_tags(&self, page: Option<&ProgramPage<'_>>) -> Result<Vec<Element>, String> {
+        let Release { layout, program, lessons, .. } = self.release;
+        let picture = page.map_or(lessons.first().map(preview_file), |page| page.preview.clone());
+        let mut tags = picture.map(|picture| self.preview_tags(&picture)).unwrap_or_default();
+        let mut boot = self.boot_script(page)?.with("src", self.address("boot.js")?);
+        let playground = layout.playground.as_ref().filter(|_| page.is_none());
+        if let Some(system) = playground {
+            let chunks = program.chunks.get(system).map(|files| files.join(" "));
+            boot = boot.with("data-playground", versioned(PACKED, self.files)?);
+            boot = boot.with("data-chunks", chunks.unwrap_or_default());
+            tags.push(self.module("playground.js")?);
+        }
+        tags.extend([boot, self.deferred(FROM_FILE)?]);
+        let link = |rel: &str, to: &str| {
+            Element::new("link").with("rel", rel).with("href", format!("{}{to}", self.up))
+        };
+        if page.is_none() {
+            // An old address waits for these before it can redirect.
+            tags.extend(layout.imports.iter().map(|address| link("modulepreload", address)));
+        }
+        if (page.is_some() || playground.is_some()) && !program.wasm.is_empty() {
+            // The main module takes longest, so its download begins before any script has arrived.
+            let module = link("preload", &program.wasm).with("as", "fetch");
+            tags.push(module.with("fetchpriority", "low").with("media", "(scripting: enabled)"));
+        }
+        Ok(tags)
+    }
+
+    /// The boot script's tag. Its paths start at the site's folder.
+    fn boot_script(&self, page: Option<&ProgramPage<'_>>) -> Result<Element, String> {
+        let (program, files) = (self.release.program, self.files);
+        let mut tag = module_script()
+            .with("id", "boot")
+            .with("data-modules", program.modules.join(" "))
+            .with("data-wasm", &program.wasm)
+            // Content-Length counts compressed bytes, so the progress bar needs to be told.
+            .with("data-bytes", files.get(&program.wasm).map_or(0, Vec::len))
+            .with("data-reader", &program.reader)
+            .with("data-sweeper", &program.sweeper)
+            .with("data-style", versioned("workbench.css", files)?)
+            .with("data-lessons-version", &self.release.lessons_version);
+        let Some(page) = page else {
+            let tag = tag.with("data-chunks", program.opening_files().join(" "));
+            let tag = tag.with("data-stage-chunks", program.playground_files().join(" "));
+            let tag = tag.with(
+                "data-exercise-chunks",
+                Vec::from_iter(program.files_of([WORKBENCH].into_iter())).join(" "),
+            );
+            let tag = tag.with("data-story-style", versioned(style_sheet::STORY, files)?);
+            return Ok(tag.with("data-lesson-style", versioned(style_sheet::LESSON_PAGES, files)?));
+        };
+        let chunks = Vec::from_iter(page.chunks.iter().copied()).join(" ");
+        tag = tag.with("data-lesson", &page.id).with("data-chunks", chunks);
+        Ok(page.facts.iter().fold(tag, |tag, (name, value)| tag.with(name, value)))
+    }
+
+    /// The script that keeps a page for offline use. Other scripts import it by the same address.
+    fn offline_script(&self) -> Element {
+        let address = address_of("offline.js", &self.release.layout.imports);
+        module_script().with("id", "saves").with("src", format!("{}{address}", self.up))
+    }
+
+    fn style(&self, name: &str) -> Result<Element, String> {
+        Ok(Element::new("link").with("rel", "stylesheet").with("href", self.address(name)?))
+    }
+
+    fn module(&self, name: &str) -> Result<Element, String> {
+        Ok(module_script().with("src", self.address(name)?))
+    }
+
+    fn deferred(&self, name: &str) -> Result<Element, String> {
+        Ok(Element::new("script").with("defer", "").with("src", self.address(name)?))
+    }
+
+    fn address(&self, name: &str) -> Result<String, String> {
+        Ok(format!("{}{}", self.up, versioned(name, self.files)?))
     }
 }
 
-/// The style, script and preview tags of an article or a figure page. The script is `async`, so the
-/// first figure works while the rest of the page loads. `article` is the page whose preview image
-/// to use, and `up` is the relative path to the site's root.
-fn article_tags(
-    article: &str,
-    up: &str,
-    release: &Release<'_>,
-    files: &Files,
-) -> Result<String, String> {
-    let address = |name| versioned(name, files).map(|address| format!("{up}{address}"));
-    let style = Element::new("link").with("rel", "stylesheet");
-    let script = Element::new("script").with("type", "module").with("async", "");
-    let tags = [
-        style.with("href", address(style_sheet::ARTICLE)?),
-        script.with("src", address("figure.js")?),
-    ];
-    let picture = format!("previews/{}", article.replace(".html", ".png"));
-    let preview = preview_tags(&picture, up, release, files);
-    Ok(tags.iter().chain(&preview).map(html).collect())
-}
-
-/// The meta tags that make `picture` the page's link preview. Empty if the site lacks that file.
-fn preview_tags(picture: &str, up: &str, release: &Release<'_>, files: &Files) -> Vec<Element> {
-    if !files.contains_key(picture) {
-        return Vec::new();
-    }
-    let address = release.course.address.as_deref();
-    let site = address.map_or(up.into(), |site| format!("{}/", site.trim_end_matches('/')));
-    vec![
-        meta("property", "og:image", &(site + picture)),
-        meta("name", "twitter:card", "summary_large_image"),
-    ]
-}
-
-fn worksheet_tags(files: &Files) -> Result<String, String> {
-    let address = |name| versioned(name, files).map(|address| format!("../{address}"));
-    let style =
-        Element::new("link").with("rel", "stylesheet").with("href", address("worksheet.css")?);
-    let script = Element::new("script").with("defer", "").with("src", address("worksheet.js")?);
-    Ok(html(&style) + &html(&script))
-}
-
-fn meta(kind: &'static str, name: &str, content: &str) -> Element {
-    Element::new("meta").with(kind, name).with("content", content)
-}
-
-/// The tags of a page in `lessons/`, or else of the start page.
-fn tags(
-    release: &Release<'_>,
-    page: Option<&ProgramPage<'_>>,
-    files: &Files,
-) -> Result<String, String> {
-    let up = if page.is_some() { "../" } else { "" };
-    let mut boot = boot_script(release, page, files)?
-        .with("src", format!("{up}{}", versioned("boot.js", files)?));
-    let mut scripts = Vec::new();
-    let playground = release.playground.filter(|_| page.is_none());
-    if let Some(system) = playground {
-        let chunks = release.program.chunks.get(system).map(|files| files.join(" "));
-        boot = boot.with("data-playground", versioned(PACKED, files)?);
-        boot = boot.with("data-chunks", chunks.unwrap_or_default());
-        let script = Element::new("script").with("type", "module");
-        scripts.push(script.with("src", versioned("playground.js", files)?));
-    }
-    scripts.extend([boot, from_file(up, files)?]);
-    let link = |rel: &str, to: &str| {
-        Element::new("link").with("rel", rel).with("href", format!("{up}{to}"))
-    };
-    let mut ahead = Vec::new();
-    if page.is_none() {
-        // An old address waits for these before it can redirect.
-        ahead.extend(release.imports.iter().map(|address| link("modulepreload", address)));
-    }
-    if (page.is_some() || playground.is_some()) && !release.program.wasm.is_empty() {
-        // The main module takes longest, so its download begins before any script has arrived.
-        let module = link("preload", &release.program.wasm).with("as", "fetch");
-        ahead.push(module.with("fetchpriority", "low").with("media", "(scripting: enabled)"));
-    }
-    let picture =
-        page.map_or(release.lessons.first().map(preview_file), |page| page.preview.clone());
-    let preview = picture.map(|picture| preview_tags(&picture, up, release, files));
-    Ok(preview.into_iter().flatten().chain(scripts).chain(ahead).map(|tag| html(&tag)).collect())
-}
-
-/// The only script that a browser runs when it opens the page as a file.
-fn from_file(up: &str, files: &Files) -> Result<Element, String> {
-    let address = format!("{up}{}", versioned("from-file.js", files)?);
-    Ok(Element::new("script").with("defer", "").with("src", address))
-}
-
-/// The boot script's tag. Its paths start at the site's folder.
-fn boot_script(
-    release: &Release<'_>,
-    page: Option<&ProgramPage<'_>>,
-    files: &Files,
-) -> Result<Element, String> {
-    let program = release.program;
-    let mut tag = Element::new("script")
-        .with("type", "module")
-        .with("id", "boot")
-        .with("data-modules", program.modules.join(" "))
-        .with("data-wasm", &program.wasm)
-        // Content-Length counts compressed bytes, so the progress bar needs to be told.
-        .with("data-bytes", files.get(&program.wasm).map_or(0, Vec::len))
-        .with("data-reader", &program.reader)
-        .with("data-sweeper", &program.sweeper)
-        .with("data-style", versioned("workbench.css", files)?)
-        .with("data-lessons-version", &release.lessons_version);
-    let Some(page) = page else {
-        let tag = tag.with("data-chunks", program.opening_files().join(" "));
-        let tag = tag.with("data-stage-chunks", program.playground_files().join(" "));
-        let tag = tag.with(
-            "data-exercise-chunks",
-            Vec::from_iter(program.files_of([WORKBENCH].into_iter())).join(" "),
-        );
-        let tag = tag.with("data-story-style", versioned(style_sheet::STORY, files)?);
-        return Ok(tag.with("data-lesson-style", versioned(style_sheet::LESSON_PAGES, files)?));
-    };
-    let chunks = Vec::from_iter(page.chunks.iter().copied()).join(" ");
-    tag = tag.with("data-lesson", &page.id).with("data-chunks", chunks);
-    Ok(page.facts.iter().fold(tag, |tag, (name, value)| tag.with(name, value)))
+fn module_script() -> Element {
+    Element::new("script").with("type", "module")
 }

@@ -17,6 +17,7 @@ mod findings;
 mod folder;
 mod homework;
 mod index_page;
+mod layout;
 mod lessons;
 mod material;
 mod my_work;

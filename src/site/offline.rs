@@ -55,7 +55,7 @@ fn state_size(files: &mut Files) {
 /// The address by which the pages request a file.
 fn address(name: &str, release: &Release<'_>, files: &Files) -> Result<String, String> {
     if MODULES.contains(&name) || ON_DEMAND.contains(&name) {
-        Ok(address_of(name, release.imports))
+        Ok(address_of(name, &release.layout.imports))
     } else if name.starts_with("lessons/") {
         Ok(format!("{name}?v={}", release.lessons_version))
     } else if name.contains('/') {

@@ -4,28 +4,21 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use lockscope_lesson::Lesson;
-use lockscope_playground::Play;
-use lockscope_problem::Problem;
 
 use crate::article::Articles;
 use crate::base::Base;
-use crate::boot_tags::Release;
 use crate::contents::Contents;
 use crate::files::Files;
 use crate::findings::Findings;
 use crate::folder::{Folder, QUIZ_FILE};
+use crate::layout::Layout;
 use crate::material::{self, Material};
 use crate::pages::tools::Plan;
-use crate::pages::{
-    Areas, Course, SEARCH_INDEX, about_page, header, help_page, report, search_index,
-};
-use crate::program::Program;
+use crate::pages::{about_page, header, help_page, report};
 use crate::quiz::{ANSWER_KEY, Bank, answer_key};
-use crate::scripts::{self, Imports};
-use crate::tools::{self, Tools};
 use crate::unused_files::unused_files;
 use crate::unwritten::Unwritten;
-use crate::{homework, index_page, lessons, my_work, playground, problems, references, terms};
+use crate::{homework, lessons, my_work, playground, problems, references, scripts, terms, tools};
 
 /// A site before any run has been simulated.
 pub struct Outline {
@@ -36,21 +29,6 @@ pub struct Outline {
     /// What the names in the folder's files can refer to.
     pub contents: Arc<Contents>,
     pub(crate) layout: Layout,
-}
-
-/// What the pages' tags need to know of a site, besides its lessons.
-pub(crate) struct Layout {
-    pub course: Course,
-    /// The pages of the lessons that are in the course's language. Built-in ones stay English.
-    translated: BTreeSet<String>,
-    tools: Tools,
-    pub articles: Option<Arc<Articles>>,
-    problems: Vec<Problem>,
-    /// The lessons that the quiz asks about.
-    quizzed: BTreeSet<String>,
-    /// The system of the playground's first tab.
-    playground: Option<String>,
-    pub imports: Imports,
 }
 
 impl Outline {
@@ -167,54 +145,4 @@ fn add_quiz(
     let (quizzed, lessons) = (quiz.lessons(), lessons.clone());
     unwritten.add(ANSWER_KEY, move |_| Ok(answer_key(&quiz, &lessons)));
     quizzed
-}
-
-impl Layout {
-    /// Adds the start page and the search's index.
-    fn add_start_page(
-        &self,
-        lessons: &[Lesson],
-        play: Option<&Play>,
-        files: &mut Files,
-    ) -> Result<(), String> {
-        let Layout { course, tools, articles, problems, quizzed, .. } = self;
-        let texts = articles.as_ref().map_or(&[][..], |articles| &articles.all);
-        let (room, has_quiz) = (tools.interview(), !quizzed.is_empty());
-        let index = search_index(course, lessons, &tools.all, room, texts, has_quiz);
-        files.insert(SEARCH_INDEX.into(), index.into());
-        let areas = Areas {
-            lessons,
-            tools: &tools.all,
-            problems,
-            has_article: articles.is_some(),
-            has_challenges: !course.challenges_among(lessons).is_empty(),
-        };
-        index_page::add(course, &areas, play, files)
-    }
-
-    pub fn release<'r>(
-        &'r self,
-        lessons: &'r [Lesson],
-        program: &'r Program,
-        offline: bool,
-        files: &Files,
-    ) -> Release<'r> {
-        let Layout { course, translated, tools, articles, problems, quizzed, playground, imports } =
-            self;
-        let lessons_version = lessons::version(files);
-        Release {
-            program,
-            imports,
-            lessons,
-            lessons_version,
-            tools,
-            articles: articles.as_deref(),
-            problems,
-            quizzed,
-            playground: playground.as_deref(),
-            course,
-            translated,
-            offline,
-        }
-    }
 }

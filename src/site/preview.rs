@@ -46,7 +46,7 @@ impl Preview {
             Some(page) => Ok(String::from_utf8_lossy(page).into_owned()),
             None => unwritten.write(path, files)?,
         };
-        let release = layout.release(lessons, &self.program, false, files);
+        let release = boot_tags::Release::new(layout, lessons, &self.program, false, files);
         let page =
             page.and_then(|page| boot_tags::complete(path, &page, &self.id, &release, files));
         written().insert(path.into(), page.clone());
