@@ -40,12 +40,6 @@ pub struct Client {
 }
 
 impl Setup {
-    /// The first system, with one client that does nothing.
-    pub fn empty(sandbox: &Lesson) -> Setup {
-        let system = services(sandbox).next().map(|system| system.name.clone());
-        Setup { system: system.unwrap_or_default(), clients: vec![Client::default()] }
-    }
-
     /// Parses the text of a setup. `None` if it is damaged, or exceeds a limit.
     pub fn parse(text: &str) -> Option<Setup> {
         let (system, clients) = text.split_once('/')?;

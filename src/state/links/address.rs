@@ -102,11 +102,6 @@ impl Route {
         let part = lesson.race.as_ref().map(|_| Content::Opening.id(lesson));
         Link { lesson: lesson.id.clone(), edition, part, ..Link::default() }.write_plain()
     }
-
-    /// The fragment for the same lesson with these edits, at this event. `hash` is the run's hash.
-    pub fn to(state: &State, edits: &[String], event: Option<u32>, hash: u64) -> String {
-        link(state, edits, event).write(&nodes(state.lesson(), state.variant()), hash)
-    }
 }
 
 pub(crate) fn link(state: &State, edits: &[String], event: Option<u32>) -> Link {

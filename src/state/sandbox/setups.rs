@@ -63,12 +63,6 @@ impl State {
         draft.texts().any(|text| !text.trim().is_empty() && !is_kept(text))
     }
 
-    /// The setup on screen, if it consists of ready pieces. Otherwise the empty setup.
-    pub fn setup(&self) -> Setup {
-        let name = &self.lesson().variants[self.variant()].name;
-        Setup::parse(name).unwrap_or_else(|| Setup::empty(self.lesson()))
-    }
-
     /// The run on screen as a lesson file.
     pub fn lesson_file(&self) -> String {
         let variant = &self.lesson().variants[self.variant()];

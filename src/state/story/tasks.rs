@@ -36,17 +36,6 @@ pub enum StepStatus {
     Open,
 }
 
-impl StepStatus {
-    /// The text that stands for the status icon.
-    pub fn label(self) -> &'static str {
-        match self {
-            StepStatus::Given => strings::STEP_GIVEN,
-            StepStatus::Done => strings::STEP_DONE,
-            StepStatus::Open => strings::STEP_OPEN,
-        }
-    }
-}
-
 /// Parses an assertion and returns it if it holds for the run.
 fn holds(run: &Run, line: &SourceText) -> Option<Assertion> {
     let claim = Assertion::parse(&line.text, run.names()).ok()?;

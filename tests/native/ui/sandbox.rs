@@ -142,7 +142,7 @@ fn a_new_system_keeps_the_faults_that_fit_and_undo_brings_the_rest_back() {
     );
     assert!(zookeeper.defences().iter().all(|(_, switch)| !switch.title.contains("DEL")));
     let back = zookeeper.after(Action::Edit(EditAction::Undo));
-    assert_eq!((back.setup(), back.edits()), (redis.setup(), redis.edits()));
+    assert_eq!(back.run_key(), redis.run_key());
 }
 
 #[test]

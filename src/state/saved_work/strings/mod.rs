@@ -91,11 +91,6 @@ pub fn branch_opened(name: &str) -> String {
     format!("The page now shows “{name}”.")
 }
 
-/// The count of the learner's branches, as a suffix for the collapsed section's heading.
-pub fn made(count: usize) -> String {
-    if count == 0 { String::new() } else { format!(" · {count}") }
-}
-
 pub fn not_opened(name: &str, why: &str) -> String {
     format!("Lockscope cannot open “{name}” ({why}).")
 }

@@ -31,7 +31,6 @@ pub const ENLARGE_TOOLS: &str = "More room for the tools";
 pub const SHOWS_DIAGRAM: &str = "The page now shows the sequence diagram. Time runs downward.";
 pub const SHOWS_CLUSTER: &str =
     "The page now shows the cluster: all nodes and links at this moment.";
-// The names of release 0.2.0.
 
 /// The figures under the full verdict, by their keys. Exports have the others too.
 pub const VERDICT_FIGURES: [(&str, &str); 10] = [

@@ -7,7 +7,6 @@ use lockscope_lesson::{Class, Level};
 
 // Texts for card sorting.
 
-/// Cards and trays.
 pub const ASK_TRAY: &str = "What if two clients do this at once?";
 pub(crate) const SKIP_CARD: &str = "Skip this card";
 
@@ -49,8 +48,6 @@ pub fn stumbled(titles: &str, belief: &str) -> String {
 
 // Texts for the debate.
 
-// The debate.
-
 pub const SHOW_THE_RUN: &str = "Show the run";
 pub const ALL_CLAIMS: &str = "All claims side by side, with the conclusions";
 pub const ALL_CLAIMS_TITLE: &str = "The debate, claim by claim";
@@ -76,8 +73,6 @@ pub fn point_name(id: &str, title: &str) -> String {
 pub fn claims(by: &str) -> String {
     format!("{by}:")
 }
-
-// The label.
 
 // Texts for the label exercise.
 
@@ -251,7 +246,6 @@ pub fn change_of_run(added: bool, what: &str) -> String {
 // Texts for tasks and guidance levels.
 
 pub const BACK_TO_STORY: &str = "Back to the story.";
-pub const HINTS: &str = "Hints";
 pub const HINT: &str = "A hint";
 pub const SHOW_SOLUTION: &str = "Show a solution";
 pub const SOLUTION_SHOWN: &str = "This is the lesson’s solution. It does not count as your own.";
@@ -272,7 +266,6 @@ pub const GOAL_UNSEEN: &str = "Play the run to see whether it reaches the goal."
 pub const GOAL_REACHED: &str = "You have reached the goal.";
 pub const SEND_A_TOKEN: &str = "Send a token by hand";
 pub const SEND: &str = "Send";
-pub const STEP_GIVEN: &str = "Happens anyway:";
 pub const STEP_DONE: &str = "Done:";
 pub const STEP_OPEN: &str = "To do:";
 
