@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use lockscope_core::run::RunKey;
 use lockscope_core::run::link::{decode, encode};
 use lockscope_lesson::Level;
+use lockscope_state::links::address::checksum;
 
 /// The id of the page that sets, shows and grades assignments.
 pub const PAGE: &str = lockscope_state::story::tasks::HOMEWORK_PAGE;
@@ -93,7 +93,7 @@ impl Assignment {
     /// `number` out, so that version 0.3.0 can read the link.
     pub fn query(&self) -> String {
         let items = Vec::from_iter(self.items.iter().map(Item::to_string)).join(",");
-        let (sum, title) = (checksum(&self.title, &items), encode(&self.title));
+        let (sum, title) = (checksum(&[self.title.clone(), items.clone()]), encode(&self.title));
         let number = if self.needs_number { "&number=required" } else { "" };
         format!("homework={VERSION}.{sum}{number}&title={title}&items={items}")
     }
@@ -115,7 +115,7 @@ impl Assignment {
             return Err(NEWER);
         }
         let (title, names) = value("title=").zip(value("items=")).ok_or(DAMAGED)?;
-        if sum != checksum(&title, &names) {
+        if sum != checksum(&[title.clone(), names.clone()]) {
             return Err(DAMAGED);
         }
         if names.split(',').count() > MOST_ITEMS {
@@ -135,12 +135,6 @@ impl Assignment {
         let words = words.split(|c: char| c.is_ascii() && !c.is_ascii_alphanumeric());
         format!("{}.{ending}", Vec::from_iter(words.filter(|word| !word.is_empty())).join("-"))
     }
-}
-
-fn checksum(title: &str, items: &str) -> String {
-    let key =
-        RunKey { variant: format!("{title}\0{items}"), seed: None, edits: Default::default() };
-    format!("{:08x}", key.id() as u32)
 }
 
 /// A user's text without the characters that move a terminal's cursor or reorder their neighbours.

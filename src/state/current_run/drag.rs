@@ -130,8 +130,8 @@ impl State {
         match drag_handles.iter_mut().find(|g| g.number == drag.number) {
             Some(handle) => handle.point.y = y,
             None => {
-                let held = drag.show.drag_handles(Micros(u64::MAX)).into_iter();
-                if let Some(handle) = held.into_iter().find(|g| g.number == drag.number) {
+                let mut held = drag.show.drag_handles(Micros(u64::MAX)).into_iter();
+                if let Some(handle) = held.find(|g| g.number == drag.number) {
                     drag_handles.push(DragHandle { point: Point { y, ..handle.point }, ..handle });
                 }
             }
@@ -172,14 +172,15 @@ impl State {
         let Some(value) = self.show().number(number) else { return };
         let Some(edit) = self.show().run.compiled.edits.get(number.edit) else { return };
         // To map times beyond the edge, simulate the run with the edge moved out of reach.
-        let (mut edits, from) = (self.edits().to_vec(), self.count_from(number.span, start));
+        let mut edits = self.edits().to_vec();
         let Some(text) = edits.get_mut(number.edit) else { return };
-        match number.span {
-            EditNumber::Length => *text = edit.with(EditNumber::Length, LONGEST).to_string(),
-            _ => {
-                edits.remove(number.edit);
-            }
-        }
+        let from = if number.span == EditNumber::Length {
+            *text = edit.with(EditNumber::Length, LONGEST).to_string();
+            start
+        } else {
+            edits.remove(number.edit);
+            Micros::ZERO
+        };
         let Ok(beyond) = simulated(self.lesson(), self.variant(), &edits) else { return };
         let edge = from.plus(value);
         let map = Rc::new(Frozen::of(&self.show().picture, edge, &beyond));
@@ -188,10 +189,6 @@ impl State {
         let (show, on_stage) = (self.show().clone(), self.stage.this_run().clone());
         let before = self.snapshot();
         self.current.editing.drag = Some(Drag { number, edge, map, from, show, on_stage, before });
-    }
-
-    fn count_from(&self, span: EditNumber, start: Micros) -> Micros {
-        if span == EditNumber::Length { start } else { Micros::ZERO }
     }
 
     pub(crate) fn drag_to(&mut self, y: i32, fine: bool) {

@@ -1,11 +1,12 @@
 //! Adds and removes the edits of the run on screen.
 
-use lockscope_core::run::{MOST_EDITS, parse_edit};
+use lockscope_core::run::MOST_EDITS;
 use lockscope_core::sim::Micros;
 use lockscope_lesson::Defence;
 use lockscope_lesson::live::{self, LiveValue};
 use lockscope_narrate::edit_sentence;
 
+use super::shown_run::{own_edits, parsed_edit};
 use crate::action::EditAction;
 use crate::{State, strings};
 
@@ -59,9 +60,7 @@ impl State {
             EditAction::Seed(seed) => self.reseed(seed),
             EditAction::Variant(index) => {
                 let Some(variant) = self.lesson().variants.get(index) else { return };
-                let title = variant.title.clone();
-                edits = variant.edits.iter().map(|e| e.text.clone()).collect();
-                self.edit(index, edits, None, title);
+                self.edit(index, own_edits(self.lesson(), index), None, variant.title.clone());
             }
             EditAction::Send(token) => self.send(token),
             EditAction::Redo => self.redo(),
@@ -90,9 +89,8 @@ impl State {
     /// lack the node or the setting that a switch names.
     pub fn defences(&self) -> Vec<(usize, &Defence)> {
         let compiled = &self.show().run.compiled;
-        let nodes: Vec<&str> = compiled.names.nodes.iter().map(|node| node.id.as_str()).collect();
         let fits = |defence: &Defence| {
-            parse_edit(&defence.edit.text, &nodes).is_ok_and(|edit| {
+            parsed_edit(&compiled.names, &defence.edit.text).is_some_and(|edit| {
                 edit.setting().is_none_or(|(key, value, _)| {
                     (*compiled.settings).clone().set(key, value).is_ok()
                 })

@@ -3,12 +3,11 @@
 use lockscope_core::judge::IntervalKind;
 use lockscope_core::run::{
     Edit, EditArgument, EditTarget, FaultSpec, MenuButton, MenuSlot, NodeKind, Ways, When,
-    parse_edit,
 };
 use lockscope_core::sim::{EventId, Micros, ProcId, Ratio, sort_by_key};
 use lockscope_narrate as narrate;
 
-use super::shown_run::simulated;
+use super::shown_run::{parsed_edit, simulated};
 use crate::stage::Playhead;
 use crate::{State, strings};
 
@@ -94,8 +93,7 @@ impl State {
 
     /// A suggested fault with another length, if it has one.
     pub fn suggestion_lasting(&self, edit: &str, span: Micros) -> Option<(String, String)> {
-        let nodes: Vec<_> = self.show().run.names().nodes.iter().map(|n| n.id.as_str()).collect();
-        let mut edit = parse_edit(edit, &nodes).ok()?;
+        let mut edit = parsed_edit(self.show().run.names(), edit)?;
         *edit.lasts.as_mut()? = span;
         Some((edit.to_string(), self.suggestion_in_words(&edit)))
     }
@@ -161,21 +159,16 @@ impl State {
         self.seen_from(head)
     }
 
-    /// How many events have happened.
-    fn happened(&self) -> usize {
-        self.head().event.map_or(0, |e| e as usize + 1)
-    }
-
     /// The ordinal of the client's next execution of an instruction, if this run has one.
     pub fn next_time(&self, client: ProcId, word: &str) -> Option<u32> {
-        let coming = self.show().run.compiled.coming_words(client, EventId(self.happened() as u32));
+        let coming = self.show().run.compiled.coming_words(client, EventId(self.next_event()));
         coming.iter().find(|next| next.0 == word).map(|next| next.1)
     }
 
     /// The words before which the client can still be paused, [`OCCASIONS`] first. A pause before a
     /// wait is like one before the next word.
     pub fn occasions(&self, client: ProcId) -> Vec<&'static str> {
-        let coming = self.show().run.compiled.coming_words(client, EventId(self.happened() as u32));
+        let coming = self.show().run.compiled.coming_words(client, EventId(self.next_event()));
         let mut words = Vec::from_iter(coming.iter().map(|next| next.0));
         words.retain(|word| !["work", "sleep"].contains(word));
         sort_by_key(&mut words, |word| OCCASIONS.iter().take_while(|usual| *usual != word).count());
@@ -187,7 +180,7 @@ impl State {
         let messages = self.show().run.record.messages.iter();
         let mut later = messages
             .filter(|m| (m.from, m.to) == (from, to) && m.copy_of.is_none())
-            .filter(|m| m.sent.0 as usize >= self.happened());
+            .filter(|m| m.sent.0 >= self.next_event());
         later.next().map(|m| m.number)
     }
 

@@ -9,7 +9,7 @@ use lockscope_lesson::live::{self, LiveValue};
 use lockscope_narrate::{Tone, edit_text};
 
 use super::Field;
-use super::shown_run::ShownRun;
+use super::shown_run::{ShownRun, parsed_edit};
 use crate::stage::{Playhead, View};
 use crate::{State, strings};
 
@@ -135,8 +135,7 @@ impl State {
             }
         };
         let changed = edits.remove(index);
-        let nodes: Vec<_> = run.names().nodes.iter().map(|node| node.id.as_str()).collect();
-        let canonical = |text: &str| run::parse_edit(text, &nodes).ok().map(|e| e.to_string());
+        let canonical = |text: &str| parsed_edit(run.names(), text).map(|e| e.to_string());
         let spelling = |variants: &[Variant]| {
             let mut written = variants.iter().flat_map(|variant| &variant.edits);
             written.find(|e| canonical(&e.text) == canonical(&changed)).map(|e| e.text.clone())

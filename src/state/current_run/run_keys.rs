@@ -13,7 +13,12 @@ impl State {
         self.run_key_of(self.variant(), self.lesson().scenario.seed, self.edits())
     }
 
-    pub(crate) fn run_key_of(&self, variant: usize, seed: u64, edits: &[String]) -> RunKey {
+    /// The key of one of the lesson's own, unedited runs.
+    pub(crate) fn own_run_key(&self, variant: usize) -> RunKey {
+        self.run_key_of(variant, self.current.own_seed, &own_edits(self.lesson(), variant))
+    }
+
+    fn run_key_of(&self, variant: usize, seed: u64, edits: &[String]) -> RunKey {
         let name = self.lesson().variants.get(variant).map(|v| v.name.clone());
         RunKey {
             variant: name.unwrap_or_default(),

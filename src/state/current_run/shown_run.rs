@@ -2,12 +2,13 @@
 
 use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use lockscope_cluster::Cluster;
 use lockscope_core::judge::{Finding, IntervalKind, Judgement};
 use lockscope_core::run::event::{self, Weight};
-use lockscope_core::run::{self, NodeKind, Run};
+use lockscope_core::run::{self, Edit, Names, NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What, World, sort, sort_by_key};
 use lockscope_core::systems::{Locks, Registry};
 use lockscope_diagram as diagram;
@@ -101,19 +102,16 @@ impl ShownRun {
         decisions.extend(run.judgement.findings.iter().map(|f| f.event().0));
         sort(&mut decisions);
         decisions.dedup();
-        let nearest = nearest(lesson, variant, edits);
         let find = |line: &str| anchor(&run, line).map(|id| id.0);
         let beats: Vec<_> = lesson.beats.iter().map(|b| find(&b.at.text)).collect();
-        let told = |i: &usize| match (lesson.beats.get(*i), beats.get(*i)) {
-            (Some(beat), Some(Ok(event))) => {
-                let place = lesson.variant_index(&beat.variant);
-                let other = place.and_then(|p| written.get(p)).and_then(Option::as_ref);
-                other.is_some_and(|o| *event < same_until(o, &run))
-            }
-            _ => false,
+        let event_of = |beat: &usize| beats[*beat].as_ref().ok().copied();
+        let shared_events = |beat: &usize| {
+            let variant = lesson.variant_index(&lesson.beats[*beat].variant)?;
+            Some(same_until(written.get(variant)?.as_ref()?, &run))
         };
+        let told = |beat: &usize| event_of(beat).is_some_and(|e| Some(e) < shared_events(beat));
         let mut story: Vec<usize> = (0..beats.len()).filter(told).collect();
-        sort_by_key(&mut story, |i| beats.get(*i).and_then(|b| b.as_ref().ok().copied()));
+        sort_by_key(&mut story, event_of);
         let asked = |question: &Predict| {
             let (at, shown) = (find(&question.at.text).ok(), find(&question.shown.text).ok());
             if lesson.changed_run(question).is_some() {
@@ -126,9 +124,8 @@ impl ShownRun {
         let headline = Rc::new(narrate::result(&run));
         let finished = finished(&run);
         let decided = decided(&run, headline.tone, finished);
-        let last_told = story.last().and_then(|i| beats.get(*i)?.as_ref().ok().copied());
+        let last_told = story.last().and_then(event_of);
         let timeline_end = timeline_end(&run, last_told.unwrap_or(0).max(finished));
-        let leaves = leaves(&run, written);
         Ok(ShownRun {
             picture: Rc::default(),
             layout: None,
@@ -136,9 +133,9 @@ impl ShownRun {
             decisions,
             beats,
             story,
-            leaves,
+            leaves: leaves(&run, written),
             questions,
-            variant: nearest,
+            variant: nearest(lesson, variant, edits),
             headline,
             decided,
             finished,
@@ -327,15 +324,11 @@ pub fn simulated(
 /// The variant with the same clients whose edits form the largest subset of `edits`.
 fn nearest(lesson: &Lesson, variant: usize, edits: &[String]) -> usize {
     let from = lesson.variants.get(variant);
-    let mut best = (variant, None);
-    for (index, other) in lesson.variants.iter().enumerate() {
-        let fits = from.is_some_and(|f| f.same_scene(other))
-            && other.edits.iter().all(|e| edits.contains(&e.text));
-        if fits && best.1 < Some(other.edits.len()) {
-            best = (index, Some(other.edits.len()));
-        }
-    }
-    best.0
+    let subsets = lesson.variants.iter().enumerate().filter(|(_, other)| {
+        from.is_some_and(|f| f.same_scene(other))
+            && other.edits.iter().all(|e| edits.contains(&e.text))
+    });
+    subsets.min_by_key(|(_, other)| Reverse(other.edits.len())).map_or(variant, |(index, _)| index)
 }
 
 /// The number of leading events that two runs share. Story text applies to both up to there.
@@ -348,14 +341,9 @@ pub(crate) fn same_until(one: &Run, other: &Run) -> u32 {
 /// The event where a run has diverged from all story runs, and the variant that matched longest.
 fn leaves(run: &Run, written: &[Option<Rc<Run>>]) -> Option<(u32, usize)> {
     let known = written.iter().enumerate().filter_map(|(i, w)| Some((i, w.as_ref()?)));
-    let mut last = None;
-    for (variant, other) in known {
-        let event = same_until(run, other);
-        if last.is_none_or(|(e, _)| e < event) {
-            last = Some((event, variant));
-        }
-    }
-    last.filter(|(event, _)| (*event as usize) < run.record.events.len())
+    let shared = known.map(|(variant, other)| (same_until(run, other), variant));
+    let longest = shared.min_by_key(|(event, _)| Reverse(*event));
+    longest.filter(|(event, _)| (*event as usize) < run.record.events.len())
 }
 
 /// The event by which all clients have ended and the judge has found everything. The last event, if
@@ -440,4 +428,10 @@ impl ShownRun {
 pub fn own_edits(lesson: &Lesson, variant: usize) -> Vec<String> {
     let found = lesson.variants.get(variant);
     found.map(|v| v.edits.iter().map(|e| e.text.clone()).collect()).unwrap_or_default()
+}
+
+/// Parses an edit about the nodes with these names.
+pub(crate) fn parsed_edit(names: &Names, text: &str) -> Option<Edit> {
+    let nodes = Vec::from_iter(names.nodes.iter().map(|node| node.id.as_str()));
+    run::parse_edit(text, &nodes).ok()
 }

@@ -38,24 +38,28 @@ impl State {
         words: String,
     ) {
         let before = self.snapshot();
-        match ShownRun::of(self.lesson(), variant, &edits, &self.current.written) {
-            Ok(show) => {
-                let head = match at {
-                    Some(at) => show.head_at(at),
-                    None => self.show().seen_in(&show, self.head()),
-                };
-                self.put_on_screen(variant, edits, show);
-                self.jump(head);
-                self.remember(before);
-                self.current.editing.wrong = None;
-                self.done(words);
-            }
-            Err((index, words)) => {
-                let text = edits.get(index).cloned().unwrap_or_default();
-                self.player().stop();
-                self.current.editing.wrong = Some((text, words));
-            }
+        let Some(show) = self.try_run(variant, &edits) else { return };
+        let head = match at {
+            Some(at) => show.head_at(at),
+            None => self.show().seen_in(&show, self.head()),
+        };
+        self.put_on_screen(variant, edits, show);
+        self.jump(head);
+        self.remember(before);
+        self.current.editing.wrong = None;
+        self.done(words);
+    }
+
+    /// Simulates a run for the screen. If that fails, stops time and notes the invalid edit.
+    fn try_run(&mut self, variant: usize, edits: &[String]) -> Option<ShownRun> {
+        let show = ShownRun::of(self.lesson(), variant, edits, &self.current.written);
+        if let Err((index, words)) = show {
+            self.player().stop();
+            self.current.editing.wrong =
+                Some((edits.get(index).cloned().unwrap_or_default(), words));
+            return None;
         }
+        show.ok()
     }
 
     /// Pushes a snapshot onto the undo stack and clears the redo stack.
@@ -87,27 +91,19 @@ impl State {
         let now = self.lesson().scenario.seed;
         self.set_seed(back.run_key.seed.unwrap_or(self.current.own_seed));
         let edits = &*back.run_key.edits;
-        match ShownRun::of(self.lesson(), variant, edits, &self.current.written) {
-            Ok(show) => {
-                self.put_on_screen(variant, edits.clone(), show);
-                // A stored snapshot may come from a lesson version with other tasks or another run
-                // length.
-                self.set_level(back.level.filter(|level| self.lesson().task(*level).is_some()));
-                let end = self.show().end();
-                self.jump(if back.head.event <= end.event { back.head } else { end });
-                self.current.editing.wrong = None;
-                self.current.editing.typed = None;
-                self.done(words.into());
-                true
-            }
-            Err((index, words)) => {
-                self.set_seed(now);
-                self.player().stop();
-                self.current.editing.wrong =
-                    Some((edits.get(index).cloned().unwrap_or_default(), words));
-                false
-            }
-        }
+        let Some(show) = self.try_run(variant, edits) else {
+            self.set_seed(now);
+            return false;
+        };
+        self.put_on_screen(variant, edits.clone(), show);
+        // A stored snapshot may come from a lesson version with other tasks or another run length.
+        self.set_level(back.level.filter(|level| self.lesson().task(*level).is_some()));
+        let end = self.show().end();
+        self.jump(if back.head.event <= end.event { back.head } else { end });
+        self.current.editing.wrong = None;
+        self.current.editing.typed = None;
+        self.done(words.into());
+        true
     }
 
     /// Opens a saved run, as an undo step. An error describes the edit that does not fit.

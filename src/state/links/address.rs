@@ -1,7 +1,7 @@
 //! Routing: parses and builds the URL fragment that identifies a page, run and position.
 
-use lockscope_core::run::Link;
 use lockscope_core::run::link::decode;
+use lockscope_core::run::{Link, RunKey};
 use lockscope_lesson::{Lesson, Level, RACE_VIEW};
 
 use super::open_link::nodes;
@@ -143,6 +143,12 @@ fn view_word(state: &State) -> Option<String> {
         View::Diagram => (!state.workbench.every_message()).then(|| "diagram".into()),
         _ => Some("topology".into()),
     }
+}
+
+/// The checksum of the texts that a link carries. It shows whether the link was cut off or changed.
+pub fn checksum(texts: &[String]) -> String {
+    let key = RunKey { variant: texts.join("\0"), ..RunKey::default() };
+    format!("{:08x}", key.id() as u32)
 }
 
 /// Whether a full URL names the computer that opens it.

@@ -2,7 +2,7 @@
 
 use lockscope_core::run::link::{Integrity, RULES, VERSION, run_mark};
 use lockscope_core::run::{MOST_EDITS, lengthen, node_ids};
-use lockscope_core::sim::{Micros, ProcId};
+use lockscope_core::sim::Micros;
 use lockscope_core::systems::Registry;
 use lockscope_lesson::sandbox::SANDBOX;
 use lockscope_lesson::{Lesson, Level};
@@ -125,8 +125,8 @@ impl State {
 
     /// Switches to the perspective of the node with this id, if it exists.
     fn look_through(&mut self, id: &str) {
-        match self.show().run.names().nodes.iter().position(|n| n.id == id) {
-            Some(node) => self.see_as(Some(ProcId(node as u16))),
+        match self.show().run.names().find(id) {
+            Some(node) => self.see_as(Some(node)),
             None => self.page.add_link_note(strings::no_node(id)),
         }
     }

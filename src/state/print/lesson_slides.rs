@@ -37,13 +37,10 @@ fn picture(state: &State) -> Option<Element> {
     if state.shows_claims() {
         return Some(claims_table(state.lesson(), &|_| Element::new("span")));
     }
-    if state.asks_for_timing() && state.slide().content != Content::End {
-        return Some(
-            lockscope_diagram::timing::whole_run(&state.show().run).with("class", "still"),
-        );
-    }
-    let has_run = state.slide().content != Content::End;
-    has_run.then(|| picture_at(state, state.head(), state.lessons_view().front(), DIAGRAM_HEIGHT))
+    (state.slide().content != Content::End).then(|| match state.asks_for_timing() {
+        true => lockscope_diagram::timing::whole_run(&state.show().run).with("class", "still"),
+        false => picture_at(state, state.head(), state.lessons_view().front(), DIAGRAM_HEIGHT),
+    })
 }
 
 /// The current slide's heading and text.

@@ -1,11 +1,11 @@
 //! A link to a problem, which may carry programs.
 
-use lockscope_core::run::RunKey;
 use lockscope_core::run::link::{decode, encode};
 use lockscope_editor::Mistake;
 use lockscope_problem::Problem;
 
 use super::packed::page_id;
+use crate::links::address::checksum;
 use crate::strings::problem as strings;
 
 /// What a link asks of a problem's page.
@@ -68,9 +68,4 @@ impl ProblemLink {
     pub fn first_programs(&self, problem: &Problem) -> Vec<String> {
         if self.programs.is_empty() { problem.starters() } else { self.programs.clone() }
     }
-}
-
-fn checksum(programs: &[String]) -> String {
-    let key = RunKey { variant: programs.join("\0"), seed: None, edits: Default::default() };
-    format!("{:08x}", key.id() as u32)
 }

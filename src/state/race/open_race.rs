@@ -1,10 +1,11 @@
 //! The race page's data, and the links between the race and a single run.
 
-use lockscope_core::run::{Link, parse_edit};
+use lockscope_core::run::Link;
 use lockscope_documents::RaceSheet;
 use lockscope_lesson::{Lesson, Race, Standings};
 use lockscope_narrate as narrate;
 
+use crate::current_run::shown_run::parsed_edit;
 use crate::links::address::link;
 use crate::{Destination, State, own_edits};
 
@@ -55,15 +56,9 @@ impl OpenRace {
         }
         let sentence = |fault: &String| {
             standings.entries.iter().find_map(|entry| {
-                let names = entry.run.names();
-                let ids: Vec<&str> = names.nodes.iter().map(|node| node.id.as_str()).collect();
-                let edit = parse_edit(fault, &ids).ok()?;
-                entry
-                    .run
-                    .compiled
-                    .edits
-                    .contains(&edit)
-                    .then(|| narrate::edit_sentence(names, &edit))
+                let (names, edits) = (entry.run.names(), &entry.run.compiled.edits);
+                let edit = parsed_edit(names, fault).filter(|edit| edits.contains(edit))?;
+                Some(narrate::edit_sentence(names, &edit))
             })
         };
         faults.iter().filter_map(sentence).collect::<Vec<_>>().join(" ")

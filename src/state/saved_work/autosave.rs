@@ -9,7 +9,7 @@ use super::key::{Origin, SavedKey};
 use super::lesson_work::{SavedAnswer, SavedWork, Solved, Undo};
 use crate::action::{DragAction, WorkAction};
 use crate::stage::Playhead;
-use crate::{Action, State, own_edits};
+use crate::{Action, State};
 
 /// Classifies an action by its effect on saved work.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -123,9 +123,7 @@ impl State {
 
     /// The lesson's own run with this id.
     fn lessons_run_key(&self, id: u64) -> Option<RunKey> {
-        let variants = 0..self.lesson().variants.len();
-        let mut all = variants
-            .map(|v| self.run_key_of(v, self.current.own_seed(), &own_edits(self.lesson(), v)));
+        let mut all = (0..self.lesson().variants.len()).map(|variant| self.own_run_key(variant));
         all.find(|run_key| run_key.id() == id)
     }
 

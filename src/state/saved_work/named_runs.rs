@@ -1,13 +1,13 @@
 //! The learner's runs, called branches: names, opens, deletes and judges them.
 
-use lockscope_core::run::{Branch, RunKey, parse_edit};
+use lockscope_core::run::{Branch, RunKey};
 use lockscope_lesson::Lesson;
 use lockscope_narrate as narrate;
 use lockscope_narrate::Tone;
 
 use crate::action::{TaskAction, WorkAction};
 use crate::current_run::Snapshot;
-use crate::current_run::shown_run::own_edits;
+use crate::current_run::shown_run::{own_edits, parsed_edit};
 use crate::stage::Playhead;
 use crate::{State, strings};
 
@@ -148,8 +148,7 @@ fn edit_in_words(lesson: &Lesson, variant: &str, text: &str) -> String {
         return fix.title.clone();
     }
     let sentence = lesson.compile(variant, &[]).ok().and_then(|compiled| {
-        let nodes = Vec::from_iter(compiled.names.nodes.iter().map(|node| node.id.as_str()));
-        Some(narrate::edit_sentence(&compiled.names, &parse_edit(text, &nodes).ok()?))
+        Some(narrate::edit_sentence(&compiled.names, &parsed_edit(&compiled.names, text)?))
     });
     sentence.as_deref().unwrap_or(text).trim_end_matches('.').into()
 }

@@ -2,7 +2,7 @@
 //! call was for. The workbench steps by events instead.
 
 use lockscope_cluster::Caption;
-use lockscope_core::sim::What;
+use lockscope_core::sim::{EventId, What};
 use lockscope_diagram::is_crowd;
 
 use crate::State;
@@ -42,12 +42,16 @@ impl State {
     /// even if it is hidden, because screen readers announce the row.
     fn show_stepped_call(&mut self) {
         self.lay_out_even_if_unseen();
-        let row = self.show().rows().iter().rfind(|(_, end)| Some(end.0) == self.head().event);
-        if let Some((call, _)) = row.copied()
+        if let Some((call, _)) = self.completed_row()
             && self.open_fold(&|fold| fold.has_call(call))
         {
             self.lay_out_even_if_unseen();
         }
+    }
+
+    /// The first and the last event of the row that ends at the playhead.
+    fn completed_row(&self) -> Option<(EventId, EventId)> {
+        self.show().rows().iter().rfind(|(_, end)| Some(end.0) == self.head().event).copied()
     }
 
     /// The rows that the last step has completed, as sentences for somebody who cannot see them.
@@ -88,20 +92,14 @@ impl State {
     /// A caption that explains the purpose of the call at the playhead. `None` if there is no such
     /// call, or if it includes harm or a rejection, which the ordinary caption reports.
     fn stepped_call(&self) -> Option<Caption> {
-        let cluster = self.show().cluster();
-        let row = self.show().rows().iter().rfind(|(_, end)| Some(end.0) == self.head().event);
-        let row = row.filter(|(call, end)| {
-            !cluster.outcomes().iter().any(|own| (call.0..=end.0).contains(own))
-        });
+        let (cluster, (call, end)) = (self.show().cluster(), self.completed_row()?);
+        let has_outcome = cluster.outcomes().iter().any(|own| (call.0..=end.0).contains(own));
         // The purpose of a call says what its client or server does next, which a loss prevents.
-        let row = row
-            .filter(|(_, end)| !matches!(self.show().run.record.event(*end).what, What::Lose(_)));
+        let is_lost = matches!(self.show().run.record.event(end).what, What::Lose(_));
         // A step over repeated calls ends long after the first one, possibly at another client's
         // call, so explaining the first call would mislead.
-        let folds = &self.story_rows().folds;
-        let row =
-            row.filter(|(call, end)| !folds.iter().any(|fold| fold.repeats_during(*call, *end)));
-        row.and_then(|(call, _)| cluster.explain(*call))
+        let repeats = self.story_rows().folds.iter().any(|fold| fold.repeats_during(call, end));
+        if has_outcome || is_lost || repeats { None } else { cluster.explain(call) }
     }
 
     fn row_in_words(&self) -> String {

@@ -90,7 +90,7 @@ impl State {
     /// endless run is replaced by the next press, before anybody has seen it.
     fn horizons(&self) -> (Micros, Micros) {
         let end = self.show().run.end;
-        let next = self.show().time(self.head().event.map_or(0, |event| event + 1));
+        let next = self.show().time(self.next_event());
         let least = if self.is_endless() { next.plus(LOOKAHEAD) } else { end };
         let spare = if self.show().layout.is_some() { LOOKAHEAD } else { SPARE_AFTER_PRESS };
         (least.min(end), least.plus(spare).min(end))
@@ -140,7 +140,7 @@ impl State {
     /// The events at the playhead's time that have not happened yet. Their marks stay hidden,
     /// because one of them may answer a question.
     pub fn pending_events(&self) -> Range<u32> {
-        let next = self.head().event.map_or(0, |event| event + 1);
+        let next = self.next_event();
         let end = self.show().run.record.events.partition_point(|e| e.at <= self.head().at) as u32;
         // All empty ranges are equal, so that playing does not render the header at every event.
         if next < end { next..end } else { 0..0 }

@@ -124,7 +124,7 @@ impl State {
     }
 
     fn story_act(&self) -> Option<Act> {
-        let (run, happened) = (&self.show().run, self.head().event.map_or(0, |e| e as usize + 1));
+        let (run, happened) = (&self.show().run, self.next_event() as usize);
         if self.deed().is_some_and(|deed| deed.goal.is_none()) {
             return self.deed_target()?.same_as;
         }
@@ -144,7 +144,7 @@ impl State {
             }
             _ => false,
         };
-        let from = self.head().event.map_or(0, |event| event as usize + 1);
+        let from = self.next_event() as usize;
         let effect = self.show().run.record.events[from..].iter().position(is_effect);
         if let Some(effect) = effect.filter(|_| self.is_travelling()) {
             let effect = (from + effect) as u32;
@@ -154,11 +154,6 @@ impl State {
             let head = self.show().head(Some(effect));
             self.player().skip_to(head);
         }
-    }
-
-    /// Whether the playhead has reached the event at which time waits for a fault to end.
-    fn waits_for_hand(&self) -> bool {
-        self.reached_wait().is_some()
     }
 
     fn is_at_wait(&self) -> bool {
@@ -299,20 +294,12 @@ impl State {
         let Some(seen) = seen.map(|outcome| before.show().time(*outcome)) else {
             // Nothing has gone wrong yet, so the run goes on from where it is.
             self.jump(self.show().head_at(before.head().at));
-            let plays = before.playback().playing && !self.waits_for_hand();
+            let plays = before.playback().playing && self.reached_wait().is_none();
             return self.player().play_if(plays);
         };
-        let events = &self.show().run.record.events;
+        let (events, edits) = (&self.show().run.record.events, &self.show().run.compiled.edits);
         let is_start = |e: &Event<_>| e.at < seen && matches!(e.what, What::Resume);
-        let lead_in = self
-            .show()
-            .run
-            .compiled
-            .edits
-            .iter()
-            .filter_map(Edit::at)
-            .filter(|at| *at < seen)
-            .max();
+        let lead_in = edits.iter().filter_map(Edit::at).filter(|at| *at < seen).max();
         let head = match events.iter().rposition(is_start) {
             Some(resume) => self.show().head((resume as u32).checked_sub(1)),
             None => lead_in.map_or_else(Playhead::default, |at| self.show().head_at(at)),

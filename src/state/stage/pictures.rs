@@ -38,8 +38,7 @@ impl SecondRun {
 impl State {
     /// The part on screen, or the one that the learner's own run has replaced.
     fn part(&self) -> Option<&Beat> {
-        let Content::Part(beat) = self.slide().content else { return None };
-        self.story.level().is_none().then(|| &self.lesson().beats[beat])
+        self.slide().content.part(self.lesson()).filter(|_| self.story.level().is_none())
     }
 
     /// The picture that the slide's part explicitly asks for, if any.
@@ -51,8 +50,7 @@ impl State {
     fn last_part(&self) -> Option<&Beat> {
         let mut so_far = self.story.script().slides[..=self.story.slide()].iter().rev();
         let slide = so_far.find(|slide| slide.content.question().is_none())?;
-        let Content::Part(beat) = slide.content else { return None };
-        self.story.level().is_none().then(|| &self.lesson().beats[beat])
+        slide.content.part(self.lesson()).filter(|_| self.story.level().is_none())
     }
 
     /// Whether the slide names the timing diagram, or its goal is to change the length of a fault.
@@ -114,8 +112,7 @@ impl State {
             _ if self.story.fit() == Fit::Exact && self.shows_slide() => self.slide(),
             _ => return None,
         };
-        let Content::Part(beat) = slide.content else { return None };
-        let beat = &self.lesson().beats[beat];
+        let beat = slide.content.part(self.lesson())?;
         let other = variant_index(self.lesson(), beat.beside.as_ref()?);
         let run = self.current.written()[other].clone()?;
         let last = Moment::of_event(&run, anchor(&run, &beat.at.text).ok()?.0);

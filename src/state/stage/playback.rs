@@ -18,6 +18,11 @@ impl State {
         &mut self.stage.player
     }
 
+    /// The event after the playhead. Its index is the number of events that have happened.
+    pub fn next_event(&self) -> u32 {
+        self.head().event.map_or(0, |event| event + 1)
+    }
+
     /// A copy with the playhead in another place, to ask what is true there.
     pub(crate) fn seen_from(&self, head: Playhead) -> State {
         let mut copy = self.clone();
@@ -86,7 +91,7 @@ impl State {
     }
 
     pub(super) fn reach(&mut self, event: u32) {
-        let (before, passed) = (self.head().event, self.head().event.map_or(0, |e| e + 1)..=event);
+        let (before, passed) = (self.head().event, self.next_event()..=event);
         let head = self.show().head(Some(event));
         self.player().reach(head);
         if self.is_travelling() {

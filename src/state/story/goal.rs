@@ -6,13 +6,14 @@
 use std::rc::Rc;
 
 use lockscope_cluster::{Act, hand};
-use lockscope_core::run::{Edit, Run, When, parse_edit};
+use lockscope_core::run::{Edit, Run, When};
 use lockscope_core::sim::Micros;
 use lockscope_lesson::{Block, LinkTarget, SourceText, Variant, anchor, explanation, unmet};
 use lockscope_player as player;
 
 use super::navigation::last_shared_moment;
-use super::script::{Content, variant_index};
+use super::script::variant_index;
+use crate::current_run::shown_run::parsed_edit;
 use crate::{State, own_edits, strings};
 
 /// A line of the paused client's program, before which the learner can put the pause.
@@ -47,8 +48,7 @@ impl State {
     /// The name of the first live (editable) number in the goal's text, such as `pause`. If there
     /// is one, the learner reaches the goal by changing it.
     pub fn number_of_goal(&self) -> Option<&str> {
-        let Content::Part(beat) = self.slide().content else { return None };
-        let blocks = self.goal().map(|_| &self.lesson().beats[beat].blocks)?;
+        let blocks = &self.goal().and(self.slide().content.part(self.lesson()))?.blocks;
         blocks.iter().flat_map(Block::links).find_map(|(target, _)| match target {
             LinkTarget::Live(name) => Some(name.as_str()),
             _ => None,
@@ -145,8 +145,7 @@ impl State {
     /// the TTL, so that the learner only has to choose where it goes. `None` for any other edit.
     fn with_length(&self, text: &str) -> Option<Edit> {
         let run = &self.show().run;
-        let nodes = Vec::from_iter(run.names().nodes.iter().map(|node| node.id.as_str()));
-        let edit = parse_edit(text, &nodes).ok()?;
+        let edit = parsed_edit(run.names(), text)?;
         let solution =
             self.current.written()[variant_index(self.lesson(), &self.deed()?.variant)].as_deref();
         let length = solution.and_then(|run| run.compiled.edits.iter().find_map(|edit| edit.lasts));

@@ -9,44 +9,34 @@ use crate::saved_work::lesson_work::SavedAnswer;
 impl State {
     /// The learner's answers to all predictions and cards.
     pub(crate) fn saved_answers(&self) -> Vec<SavedAnswer> {
-        let predictions = self.lesson().predictions.iter().enumerate().map(|(i, p)| SavedAnswer {
-            id: p.id.clone(),
-            said: self.story.answers.guesses.get(i).cloned().flatten(),
-            looked: None,
-            changed: 0,
+        let (lesson, answers) = (self.lesson(), &self.story.answers);
+        let ids = lesson.predictions.iter().map(|p| p.id.clone());
+        let guesses = ids.zip(answers.guesses.iter().cloned());
+        let trays = lesson.cards.iter().zip(&answers.trays).map(|(card, tray)| {
+            let place = Class::ALL.iter().position(|class| Some(*class) == *tray);
+            (card_id(card), place.map(CommittedAnswer::of))
         });
-        let cards = self.lesson().cards.iter().enumerate().map(|(i, card)| {
-            let tray = self.story.answers.trays.get(i).copied().flatten();
-            let place = tray.and_then(|tray| Class::ALL.iter().position(|c| *c == tray));
-            let said = place.map(CommittedAnswer::of);
-            SavedAnswer { id: card_id(card), said, looked: None, changed: 0 }
-        });
-        predictions.chain(cards).collect()
+        let saved = |(id, said)| SavedAnswer { id, said, looked: None, changed: 0 };
+        guesses.chain(trays).map(saved).collect()
     }
 
     /// Takes the answers and the solved tasks from the saved work.
     pub(crate) fn take_answers(&mut self) {
         let (kept, lesson) = (self.work.kept().clone(), self.lesson().clone());
-        for (index, prediction) in lesson.predictions.iter().enumerate() {
-            let Some(answer) = kept.answers.iter().find(|a| a.id == prediction.id) else {
-                continue;
-            };
-            let known = |said: &CommittedAnswer| said.answer < prediction.answers.len();
-            if let Some(place) = self.story.answers.guesses.get_mut(index) {
-                *place = answer.said.clone().filter(known);
+        let saved = |id: &str| kept.answers.iter().find(|answer| answer.id == id);
+        for (prediction, guess) in lesson.predictions.iter().zip(&mut self.story.answers.guesses) {
+            if let Some(answer) = saved(&prediction.id) {
+                *guess = answer.said.clone().filter(|said| said.answer < prediction.answers.len());
             }
         }
-        for (index, card) in lesson.cards.iter().enumerate() {
-            let id = card_id(card);
-            let Some(answer) = kept.answers.iter().find(|a| a.id == id) else { continue };
-            if let Some(place) = self.story.answers.trays.get_mut(index) {
-                *place = answer.said.as_ref().and_then(|s| Class::ALL.get(s.answer).copied());
+        for (card, tray) in lesson.cards.iter().zip(&mut self.story.answers.trays) {
+            if let Some(answer) = saved(&card_id(card)) {
+                *tray = answer.said.as_ref().and_then(|s| Class::ALL.get(s.answer).copied());
             }
         }
-        for (index, task) in lesson.tasks.iter().enumerate() {
-            let solved = kept.solved.iter().find(|s| s.level == task.level);
-            if let (Some(place), Some(solved)) = (self.story.tasks.solved.get_mut(index), solved) {
-                *place = solved.yes;
+        for (task, is_solved) in lesson.tasks.iter().zip(&mut self.story.tasks.solved) {
+            if let Some(solved) = kept.solved.iter().find(|s| s.level == task.level) {
+                *is_solved = solved.yes;
             }
         }
     }

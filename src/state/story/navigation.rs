@@ -11,9 +11,10 @@ use lockscope_narrate::{Explained, Headline};
 
 use super::script::{Content, Slide, variant_index};
 use super::{Fit, Pace, Stride};
+use crate::State;
 use crate::action::StoryAction;
+use crate::current_run::Snapshot;
 use crate::stage::{Playhead, View};
-use crate::{State, own_edits};
 
 impl State {
     pub(crate) fn reduce_story(&mut self, action: StoryAction) {
@@ -65,9 +66,7 @@ impl State {
 
     /// Whether the shown verdict already matches the verdict on the whole run.
     pub fn knows_outcome(&self) -> bool {
-        self.show()
-            .result(self.head())
-            .is_some_and(|so_far| so_far.ending == self.show().headline.ending)
+        self.verdict().is_some_and(|so_far| so_far.ending == self.show().headline.ending)
     }
 
     /// Whether the picture shows tokens: once the words speak of them, or the storage compares them.
@@ -282,11 +281,8 @@ impl State {
 
     /// Puts one of the lesson's own runs on screen.
     pub(super) fn load_variant(&mut self, variant: usize) {
-        let mut wanted = self.snapshot();
-        wanted.run_key =
-            self.run_key_of(variant, self.current.own_seed(), &own_edits(self.lesson(), variant));
-        wanted.head = Playhead::default();
-        let before = self.snapshot();
+        let (before, run_key) = (self.snapshot(), self.own_run_key(variant));
+        let wanted = Snapshot { level: before.level, run_key, head: Playhead::default() };
         if wanted.run_key != before.run_key && self.restore(wanted, "") {
             self.remember(before);
         }

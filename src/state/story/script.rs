@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockscope_core::run::Run;
 use lockscope_lesson::language::word_count;
-use lockscope_lesson::{Block, Deed, Lesson, anchor};
+use lockscope_lesson::{Beat, Block, Deed, Lesson, anchor};
 use lockscope_narrate::{self as narrate, Tone};
 
 /// A longer introduction gets a slide of its own, so that a lesson opens with few words.
@@ -115,10 +115,14 @@ impl Content {
         }
     }
 
+    /// The part that the slide shows.
+    pub fn part(self, lesson: &Lesson) -> Option<&Beat> {
+        if let Content::Part(beat) = self { Some(&lesson.beats[beat]) } else { None }
+    }
+
     /// What the slide asks the learner to do.
     pub fn deed(self, lesson: &Lesson) -> Option<&Deed> {
-        let Content::Part(beat) = self else { return None };
-        lesson.beats[beat].deed.as_ref()
+        self.part(lesson)?.deed.as_ref()
     }
 }
 
@@ -186,12 +190,8 @@ impl Writer<'_> {
             return Some(last);
         }
         let is_told = self.lesson.story().iter().any(|part| part.variant == FIXED);
-        let name = self
-            .lesson
-            .variant(FIXED)
-            .filter(|_| is_told)
-            .map_or(&deed.variant, |fixed| &fixed.name);
-        Some(variant_index(self.lesson, name))
+        let fixed = self.lesson.variant_index(FIXED).filter(|_| is_told);
+        Some(fixed.unwrap_or_else(|| variant_index(self.lesson, &deed.variant)))
     }
 
     /// The event at which a case's run shows what was reported.
@@ -266,8 +266,7 @@ impl Writer<'_> {
             slides[index].stops |= !later && slides[index - 1].content.deed(self.lesson).is_some();
         }
         for slide in slides {
-            let has_sweep = |beat: usize| self.lesson.beats[beat].sweep.is_some();
-            slide.stops |= matches!(slide.content, Content::Part(beat) if has_sweep(beat));
+            slide.stops |= slide.content.part(self.lesson).is_some_and(|part| part.sweep.is_some());
         }
     }
 

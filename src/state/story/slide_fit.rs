@@ -70,8 +70,7 @@ impl<'s> SlideFit<'s> {
     /// How well the slide with this index describes the run.
     pub fn of_slide(self, index: usize) -> Fit {
         let slide = self.script.slides[index];
-        let has_sweep =
-            matches!(slide.content, Content::Part(beat) if self.lesson.beats[beat].sweep.is_some());
+        let has_sweep = slide.content.part(self.lesson).is_some_and(|part| part.sweep.is_some());
         match self.of(slide.variant) {
             // The chart would hide a run with other numbers.
             Fit::Retimed if has_sweep => Fit::Other,

@@ -59,13 +59,9 @@ impl State {
 
     /// The variant on screen, if it is another run that the slide links to.
     pub fn linked_run(&self) -> Option<&Variant> {
-        let Content::Part(beat) = self.slide().content else { return None };
+        let part = self.slide().content.part(self.lesson())?;
         let variant = self.exact_variant().filter(|_| self.story.fit == Fit::Other)?;
-        self.lesson().beats[beat]
-            .blocks
-            .iter()
-            .any(|b| b.links_to(&variant.name))
-            .then_some(variant)
+        part.blocks.iter().any(|b| b.links_to(&variant.name)).then_some(variant)
     }
 
     /// The live numbers that differ from a variant's, with the variant's values. Empty if anything
@@ -153,13 +149,12 @@ impl State {
             return;
         }
         self.set_slide(self.fits().in_place_of(index));
-        let retimed = !self.changed_numbers(self.slide().variant).is_empty();
         if self.story.fit != Fit::Other {
             if !self.workbench.is_open() {
                 self.jump(self.head_of_slide(self.slide()));
             }
         } else if self.holds_for_this_run() {
-        } else if retimed {
+        } else if self.has_own_numbers() {
             self.jump(self.show().end());
             self.done(self.short_verdict().unwrap_or_default());
         } else if let Some(deed) = self.fits().undone_deed(self.story.slide) {

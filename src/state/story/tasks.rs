@@ -1,7 +1,7 @@
 //! State of the learner's tasks: guidance levels, steps, goals and tokens sent by hand.
 
 use lockscope_cluster::hand;
-use lockscope_core::run::{Edit, EditForm, NodeKind, Run, parse_edit};
+use lockscope_core::run::{Edit, EditForm, NodeKind, Run};
 use lockscope_core::sim::Micros;
 use lockscope_diagram::is_crowd;
 use lockscope_lesson::{
@@ -12,7 +12,7 @@ use lockscope_narrate::{Headline, Tone};
 use super::Tasks;
 use super::script::first_harm;
 use crate::action::TaskAction;
-use crate::current_run::shown_run::simulated;
+use crate::current_run::shown_run::{parsed_edit, simulated};
 use crate::stage::Playhead;
 use crate::{State, own_edits, strings};
 
@@ -78,12 +78,9 @@ impl State {
     pub fn with_shown_solutions(mut self, was_shown: impl Fn(Level) -> bool) -> State {
         let shown = Vec::from_iter(self.lesson().tasks.iter().map(|task| was_shown(task.level)));
         // The link may have opened that solution at its goal.
-        self.story
-            .tasks
-            .solved
-            .iter_mut()
-            .zip(&shown)
-            .for_each(|(solved, shown)| *solved &= !shown);
+        for (solved, shown) in self.story.tasks.solved.iter_mut().zip(&shown) {
+            *solved &= !shown;
+        }
         self.story.tasks.shown = shown;
         self
     }
@@ -115,11 +112,9 @@ impl State {
     pub fn task_needs(&self, is_such: impl Fn(&Edit) -> bool) -> bool {
         let Some((_, task)) = self.task() else { return false };
         let given = own_edits(self.lesson(), start(self.lesson(), task));
-        let nodes =
-            Vec::from_iter(self.show().run.names().nodes.iter().map(|node| node.id.as_str()));
-        let mut added = task.solution.iter().filter(|edit| !given.contains(&edit.text));
-        task.hides_solution
-            || added.any(|edit| parse_edit(&edit.text, &nodes).is_ok_and(|edit| is_such(&edit)))
+        let added = task.solution.iter().filter(|edit| !given.contains(&edit.text));
+        let mut added = added.filter_map(|edit| parsed_edit(self.show().run.names(), &edit.text));
+        task.hides_solution || added.any(|edit| is_such(&edit))
     }
 
     /// Whether the task on screen lets the learner change a setting. One that its goal restricts
@@ -237,13 +232,13 @@ impl State {
 
     /// The status of a step of the current task.
     pub fn status(&self, step: usize) -> StepStatus {
-        let step_of =
-            |(_, task): (usize, &LessonTask)| task.steps.get(step).map(|s| s.done.clone());
-        let given = self.story.tasks.given.get(step).copied().unwrap_or(false);
-        match self.task().and_then(step_of) {
+        let given = self.story.tasks.given.get(step) == Some(&true);
+        match self.task().and_then(|(_, task)| task.steps.get(step)) {
             // The learner's edits can reopen a step that was complete at the start.
-            Some(line) if given && holds(&self.show().run, &line).is_some() => StepStatus::Given,
-            Some(line) if self.seen_to_hold(&line) => StepStatus::Done,
+            Some(step) if given && holds(&self.show().run, &step.done).is_some() => {
+                StepStatus::Given
+            }
+            Some(step) if self.seen_to_hold(&step.done) => StepStatus::Done,
             _ => StepStatus::Open,
         }
     }
@@ -342,29 +337,17 @@ impl State {
     /// Whether the run has this edit, in any spelling.
     fn has_edit(&self, text: &str) -> bool {
         let run = &self.show().run;
-        let nodes = Vec::from_iter(run.names().nodes.iter().map(|node| node.id.as_str()));
-        parse_edit(text, &nodes).is_ok_and(|edit| run.compiled.edits.contains(&edit))
+        parsed_edit(run.names(), text).is_some_and(|edit| run.compiled.edits.contains(&edit))
     }
 }
 
 /// Manually sent tokens.
 impl State {
-    /// The first resource, which receives manually sent tokens.
-    pub fn target(&self) -> Option<String> {
-        let names = self.show().run.names();
-        names.of_kind(NodeKind::Resource).next().map(|node| names.node(node).id.clone())
-    }
-
-    /// Sends a token to the resource at the playhead, spaced apart from other sent tokens.
+    /// Sends a token to the first resource at the playhead, spaced apart from other sent tokens.
     pub(crate) fn send(&mut self, token: i64) {
-        let Some(resource) = self.target() else { return };
-        let sends = self
-            .show()
-            .run
-            .compiled
-            .edits
-            .iter()
-            .filter(|e| matches!(e.fault.form, EditForm::Token));
+        let (names, edits) = (self.show().run.names(), &self.show().run.compiled.edits);
+        let Some(resource) = names.of_kind(NodeKind::Resource).next() else { return };
+        let sends = edits.iter().filter(|e| matches!(e.fault.form, EditForm::Token));
         let mut sent: Vec<Micros> = sends.map(|edit| edit.at().unwrap_or_default()).collect();
         lockscope_core::sim::sort(&mut sent);
         // No event is visible at time zero, so send just after it at the earliest.
@@ -373,7 +356,7 @@ impl State {
         let later = |at, other: Micros| if near(at, other) { other.plus(APART) } else { at };
         let at = sent.into_iter().fold(now, later);
         let mut edits = self.edits().to_vec();
-        edits.push(format!("at {at} send {resource} {token}"));
+        edits.push(format!("at {at} send {} {token}", names.node(resource).id));
         self.edit(self.variant(), edits, Some(at), strings::sent(token));
     }
 }

@@ -49,19 +49,14 @@ impl Comparison {
                 (defence.title.clone(), both, strings::WITH_AND_WITHOUT)
             }
         };
-        let divergence = match (&sides[0].run, &sides[1].run) {
-            (Ok(one), Ok(other)) => Divergence::of(one, other),
-            _ => None,
-        };
-        Some(Comparison { title, sides, called, divergence })
+        let comparison = Comparison { title, sides, called, divergence: None };
+        let divergence = comparison.runs().and_then(|[one, other]| Divergence::of(one, other));
+        Some(Comparison { divergence, ..comparison })
     }
 
     /// Both runs, if both could be simulated.
     pub fn runs(&self) -> Option<[&Run; 2]> {
-        match (&self.sides[0].run, &self.sides[1].run) {
-            (Ok(one), Ok(other)) => Some([one, other]),
-            _ => None,
-        }
+        Some([self.sides[0].run.as_ref().ok()?, self.sides[1].run.as_ref().ok()?])
     }
 
     /// Describes the divergence.
@@ -119,18 +114,13 @@ impl Comparison {
         let from = self.divergence.map_or(Micros::ZERO, |p| p.at);
         let top = pictures.iter().map(|p| (p.y_of(from) - ABOVE).max(p.header_height)).min();
         let bottom = pictures.iter().map(|p| p.height).max();
-        let marks = self.divergence.map_or([None, None], |p| [p.here, p.there]);
-        let mut sides =
-            runs.into_iter().zip(&pictures).zip(marks).map(|((run, picture), event)| {
-                let highlight = event.map(|e| shown(run, e)).unwrap_or_default();
-                let rule = self.divergence.map(|p| p.at);
-                diagram::still(
-                    run,
-                    picture,
-                    &Still { top, bottom, rule, highlight, ..Still::default() },
-                )
-            });
-        Some([sides.next()?, sides.next()?])
+        let rule = self.divergence.map(|p| p.at);
+        Some([0, 1].map(|side| {
+            let highlight =
+                self.place(side).map(|e| shown(runs[side], EventId(e))).unwrap_or_default();
+            let still = Still { top, bottom, rule, highlight, ..Still::default() };
+            diagram::still(runs[side], &pictures[side], &still)
+        }))
     }
 
     /// The initial playhead when the learner opens a side.

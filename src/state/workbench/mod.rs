@@ -18,7 +18,7 @@ use lockscope_narrate::Why;
 use logic::WorkbenchLogic;
 
 /// What the workbench shows, and what the learner has selected.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct Workbench {
     is_open: bool,
     logic: Option<&'static WorkbenchLogic>,
@@ -34,17 +34,7 @@ pub struct Workbench {
 impl Workbench {
     /// A workbench whose code has not loaded yet.
     pub(crate) fn new(is_open: bool, every_message: bool) -> Workbench {
-        Workbench {
-            is_open,
-            logic: None,
-            tab: Tab::Change,
-            focus: (0, None),
-            report: None,
-            every_message,
-            program: ProcId(0),
-            selection: Selection::default(),
-            comparison: None,
-        }
+        Workbench { is_open, every_message, ..Workbench::default() }
     }
 
     /// Whether the workbench is open.

@@ -118,10 +118,9 @@ impl State {
         let (old, new) = (before.show().run.names(), self.current.show().run.names());
         let follow = |node: ProcId| new.find(&old.nodes.get(usize::from(node.0))?.id);
         self.workbench.program = follow(self.workbench.program).unwrap_or(ProcId(0));
-        let node = self.workbench.selection.perspective.as_ref().and_then(|seen| follow(seen.node));
-        let seen = node
-            .zip(self.workbench.logic)
-            .map(|(node, logic)| (logic.perspective)(&self.show().run, node));
+        let seen = self.perspective().and_then(|(seen, logic)| {
+            Some((logic.perspective)(&self.show().run, follow(seen.node)?))
+        });
         self.workbench.selection.perspective = seen.map(Rc::new);
     }
 
@@ -180,22 +179,13 @@ impl State {
     /// The position of the node's next or previous observation, while a perspective is active.
     pub(crate) fn stepped_in_perspective(&self, forward: bool) -> Option<Playhead> {
         let (run, (perspective, logic)) = (&self.show().run, self.perspective()?);
-        let mut stops: Vec<u32> = perspective
-            .seen
-            .iter()
-            .filter(|s| (logic.worth_telling)(run, s))
-            .map(|s| s.since.0)
-            .collect();
-        stops.dedup();
-        let next = if forward {
-            stops.iter().copied().find(|s| Some(*s) > self.head().event)
+        let told = perspective.seen.iter().filter(|s| (logic.worth_telling)(run, s));
+        let mut stops = told.map(|s| Some(s.since.0));
+        Some(if forward {
+            let next = stops.find(|stop| *stop > self.head().event);
+            next.map_or(self.head(), |event| self.show().head(event))
         } else {
-            stops.iter().rev().copied().find(|s| Some(*s) < self.head().event)
-        };
-        Some(match (next, forward) {
-            (Some(event), _) => self.show().head(Some(event)),
-            (None, true) => self.head(),
-            (None, false) => Playhead::default(),
+            self.show().head(stops.rfind(|stop| *stop < self.head().event).flatten())
         })
     }
 

@@ -8,7 +8,6 @@ use lockscope_narrate::sweep::distribution;
 use lockscope_sweep::{CLIENTS, Distribution};
 
 use crate::current_run::Number;
-use crate::story::script::Content;
 use crate::{State, strings};
 
 /// A time that no edit has. It keeps a number's place while the edit is printed.
@@ -43,8 +42,7 @@ pub struct SweepForm {
 impl State {
     /// The sweep that stands in place of the picture.
     pub fn shown_sweep(&self) -> Option<&Sweep> {
-        let Content::Part(beat) = self.slide().content else { return None };
-        let sweep = self.lesson().sweep_of(&self.lesson().beats[beat]);
+        let sweep = self.lesson().sweep_of(self.slide().content.part(self.lesson())?);
         sweep.filter(|_| self.shows_story() && !self.shows_full_picture())
     }
 

@@ -162,7 +162,7 @@ pub fn use_frame_time(state: &State, animation: &Shared<Animation>) -> Micros {
     });
     // Ignore a frame from before the last jump, and never draw past the next event.
     let (jumps, at) = *frame;
-    let next = state.show().time(state.head().event.map_or(0, |event| event + 1));
+    let next = state.show().time(state.next_event());
     let is_current = state.playback().playing && jumps == state.playback().jumps;
     if is_current { at.min(next).max(state.head().at) } else { state.head().at }
 }

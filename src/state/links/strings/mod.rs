@@ -95,12 +95,8 @@ pub fn other_rules(then: u32, now: u32, same: bool) -> String {
     )
 }
 
-pub fn no_task(level: Level) -> String {
-    format!("This lesson has no task “{}”, so the page shows the story instead.", level_word(level))
-}
-
-fn level_word(task: Level) -> &'static str {
-    level(Some(task))
+pub fn no_task(task: Level) -> String {
+    format!("This lesson has no task “{}”, so the page shows the story instead.", level(Some(task)))
 }
 
 pub fn no_node(id: &str) -> String {
