@@ -2,12 +2,9 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlInputElement, PointerEvent, Window};
-
-/// The window, or `None` outside a page.
-pub fn window() -> Option<Window> {
-    web_sys::window()
-}
+pub use web_sys::window;
+use web_sys::{Document, Element, HtmlInputElement, PointerEvent};
+use yew::TargetCast;
 
 /// The page's document.
 pub fn document() -> Option<Document> {
@@ -62,21 +59,20 @@ pub(super) fn inside(target: Option<web_sys::EventTarget>, selector: &str) -> bo
 
 /// Reads an attribute from the closest `data-run` element around the event's target.
 pub fn marked(event: &web_sys::MouseEvent, attribute: &str) -> Option<String> {
-    let element = event.target().and_then(|t| t.dyn_into::<Element>().ok())?;
+    let element = event.target_dyn_into::<Element>()?;
     element.closest("[data-run]").ok().flatten()?.get_attribute(attribute)
 }
 
 /// Captures the pointer for the pressed element. Accepts only touch or the primary button.
 pub fn capture_pointer(event: &PointerEvent) -> bool {
-    let element = event.target().and_then(|t| t.dyn_into::<Element>().ok());
+    let element = event.target_dyn_into::<Element>();
     event.button() == 0
         && element.is_some_and(|e| e.set_pointer_capture(event.pointer_id()).is_ok())
 }
 
 /// Whether the event's target has captured the pointer.
 pub fn has_pointer(event: &PointerEvent) -> bool {
-    let element = event.target().and_then(|t| t.dyn_into::<Element>().ok());
-    element.is_some_and(|e| e.has_pointer_capture(event.pointer_id()))
+    event.target_dyn_into::<Element>().is_some_and(|e| e.has_pointer_capture(event.pointer_id()))
 }
 
 /// Opens the `details` with this id. Returns whether it was there, and closed.

@@ -8,7 +8,7 @@ use lockscope_core::sim::Table;
 use yew::prelude::*;
 
 use super::dom::{listen, window};
-use super::storage::{Storage, can_store, local, session};
+use super::storage::{can_store, local, read_item, session, write_item};
 use super::students;
 
 /// A student's id and a key.
@@ -25,17 +25,6 @@ fn name(key: &str) -> String {
     format!("lockscope.draft.{key}")
 }
 
-fn read(storage: Option<Storage>, key: &str) -> Option<String> {
-    storage?.get_item(&name(key)).ok()?
-}
-
-fn write(storage: Option<Storage>, key: &str, text: Option<&str>) -> bool {
-    storage.is_some_and(|storage| match text {
-        Some(text) => storage.set_item(&name(key), text).is_ok(),
-        None => storage.remove_item(&name(key)).is_ok(),
-    })
-}
-
 fn written(key: &str) -> Option<(Option<String>, bool)> {
     WRITTEN.with_borrow(|all| all.get(&(students::current_id(), key.into())).cloned())
 }
@@ -45,17 +34,17 @@ pub fn draft(key: &str) -> Option<String> {
     if let Some((text, false)) = written(key) {
         return text;
     }
-    let (copy, stored) = (read(session(), key), stored_draft(key));
+    let (copy, stored) = (read_item(session(), &name(key)), stored_draft(key));
     // Version 0.3.0 left a copy of every draft. It would hide what another tab types.
     if copy.is_some() && copy == stored {
-        write(session(), key, None);
+        write_item(session(), &name(key), None);
     }
     copy.or(stored)
 }
 
 /// The draft that other tabs and later visits get.
 pub fn stored_draft(key: &str) -> Option<String> {
-    read(local(), key)
+    read_item(local(), &name(key))
 }
 
 /// Whether the storage has a draft from another tab or visit.
@@ -70,10 +59,11 @@ pub fn is_overtaken(key: &str) -> bool {
 
 /// Stores a draft at once. `None` removes it.
 pub fn keep_draft(key: &str, text: Option<String>) {
-    let is_stored = write(local(), key, text.as_deref());
+    let name = name(key);
+    let is_stored = write_item(local(), &name, text.as_deref());
     // An older copy must not come back with a reload.
-    if is_stored || !write(session(), key, text.as_deref()) {
-        write(session(), key, None);
+    if is_stored || !write_item(session(), &name, text.as_deref()) {
+        write_item(session(), &name, None);
     }
     WRITTEN
         .with_borrow_mut(|all| all.insert((students::current_id(), key.into()), (text, is_stored)));

@@ -25,56 +25,22 @@ const AHEAD: f64 = 10.0 * APART;
 /// Makes a text when it is due.
 type Text = Box<dyn FnOnce() -> String>;
 
-/// A throttled write to the browser: immediate, or delayed after a recent write. Writes are
-/// expensive, and only the last of a series matters.
-struct ThrottledWrite {
-    /// The pending text and its timer.
-    next: RefCell<Option<(Timeout, Text)>>,
-    /// The time of the last write, in milliseconds.
-    written: Cell<f64>,
-    /// The time of the next write if all writes had kept the average interval.
-    due: Cell<f64>,
-}
-
-impl ThrottledWrite {
-    const fn new() -> ThrottledWrite {
-        ThrottledWrite { next: RefCell::new(None), written: Cell::new(0.0), due: Cell::new(0.0) }
-    }
-
-    /// Calls `write` after a delay. `write` must [`take`](Self::take) the text. Returns whether it
-    /// may also be called at once.
-    fn put(&self, new: Text, write: fn()) -> bool {
-        let now = Date::now();
-        // The system clock may have been set back meanwhile.
-        let early = APART.min((self.due.get() - AHEAD - now).max(0.0));
-        self.next.replace(Some((pending::after("address", early.max(WAITS) as u32, write), new)));
-        early <= 0.0 && now - self.written.get() > 3.0 * WAITS
-    }
-
-    fn forget(&self) {
-        self.next.replace(None);
-    }
-
-    fn take(&self) -> Option<String> {
-        let (_, text) = self.next.take()?;
-        let now = Date::now();
-        self.written.set(now);
-        self.due.set(self.due.get().max(now) + APART);
-        Some(text())
-    }
-}
-
+// Writes are expensive, and only the last of a series matters. So a write after a recent one waits.
 thread_local! {
-    /// The route.
-    static ROUTE: ThrottledWrite = const { ThrottledWrite::new() };
+    /// The pending route and its timer.
+    static NEXT: RefCell<Option<(Timeout, Text)>> = const { RefCell::new(None) };
     /// The route that the pending write replaces.
     static REPLACED: RefCell<String> = const { RefCell::new(String::new()) };
+    /// The time of the last write, in milliseconds.
+    static WRITTEN: Cell<f64> = const { Cell::new(0.0) };
+    /// The time of the next write if all writes had kept the average interval.
+    static DUE: Cell<f64> = const { Cell::new(0.0) };
 }
 
 /// Schedules a throttled change of the route.
 pub fn replace_route_soon(new: String) {
     if new == route() {
-        ROUTE.with(ThrottledWrite::forget);
+        forget_address();
     } else if schedule(Box::new(|| new)) {
         write_route();
     }
@@ -85,17 +51,24 @@ pub fn replace_route_later(make: impl FnOnce() -> String + 'static) {
     schedule(Box::new(make));
 }
 
+/// Writes the route after a delay. Returns whether it may also be written at once.
 fn schedule(new: Text) -> bool {
     REPLACED.set(route());
-    ROUTE.with(|soon| soon.put(new, write_route))
+    let now = Date::now();
+    // The system clock may have been set back meanwhile.
+    let early = APART.min((DUE.get() - AHEAD - now).max(0.0));
+    NEXT.replace(Some((pending::after("address", early.max(WAITS) as u32, write_route), new)));
+    early <= 0.0 && now - WRITTEN.get() > 3.0 * WAITS
 }
 
 fn write_route() {
+    let Some((_, make)) = NEXT.take() else { return };
+    let now = Date::now();
+    WRITTEN.set(now);
+    DUE.set(DUE.get().max(now) + APART);
+    let new = make();
     // The reader may have followed a link meanwhile. A late write would lead back.
-    if let Some(new) = ROUTE.with(ThrottledWrite::take)
-        && REPLACED.with_borrow(|replaced| *replaced == route())
-        && !replace_route(&new)
-    {
+    if REPLACED.with_borrow(|replaced| *replaced == route()) && !replace_route(&new) {
         // The browser refused, so retry.
         replace_route_later(|| new);
     }
@@ -103,7 +76,7 @@ fn write_route() {
 
 /// Cancels pending URL writes when the lesson closes.
 pub fn forget_address() {
-    ROUTE.with(ThrottledWrite::forget);
+    NEXT.take();
 }
 
 /// Sets the current history entry to the route `left`, and then pushes an entry for `new`.
@@ -123,13 +96,11 @@ pub fn visit(route: &str) {
 /// Leaves this route for the next step of a class plan, or with -1 for the one before. Returns
 /// whether the route is in a plan.
 pub fn turn_plan(way: i32, route: &str) -> bool {
-    site::turn_plan(way, route)
-        .inspect(|next| {
-            if !next.is_empty() {
-                visit(next)
-            }
-        })
-        .is_some()
+    let Some(next) = site::turn_plan(way, route) else { return false };
+    if !next.is_empty() {
+        visit(&next);
+    }
+    true
 }
 
 /// Changes the route without adding a history entry. Browsers may refuse frequent changes.

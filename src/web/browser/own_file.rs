@@ -11,7 +11,7 @@ use lockscope_state::strings;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
-use super::storage::session;
+use super::storage::{read_item, session, write_item};
 use super::worker::Worker;
 
 /// The largest file that the page takes into memory. The reader has a lower limit for lessons.
@@ -50,11 +50,9 @@ pub fn read(
 /// Keeps the reader's reply until the tab closes.
 pub fn keep(id: &str, reply: &str) {
     let key = format!("{KEY}{id}");
-    if let Some(session) = session()
-        && session.set_item(&key, reply).is_err()
-    {
+    if !write_item(session(), &key, Some(reply)) {
         // A reload must not bring back an older version of the file.
-        let _ = session.remove_item(&key);
+        write_item(session(), &key, None);
     }
     REPLIES.with_borrow_mut(|replies| replies.insert(key, reply.into()));
 }
@@ -62,7 +60,5 @@ pub fn keep(id: &str, reply: &str) {
 /// The reader's reply for the lesson with this id, if this tab has opened its file.
 pub fn recall(id: &str) -> Option<String> {
     let key = format!("{KEY}{id}");
-    REPLIES
-        .with_borrow(|replies| replies.get(&key).cloned())
-        .or_else(|| session()?.get_item(&key).ok()?)
+    REPLIES.with_borrow(|replies| replies.get(&key).cloned()).or_else(|| read_item(session(), &key))
 }

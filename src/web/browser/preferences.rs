@@ -6,7 +6,7 @@ use lockscope_state::page::settings::{ALL, PageSettings, Setting, THEME};
 
 use super::dom::document;
 use super::location::asked;
-use super::storage::local;
+use super::storage::{local, read_item, write_item};
 
 /// The storage key for the settings.
 const SETTINGS_KEY: &str = "lockscope.settings";
@@ -39,7 +39,8 @@ pub fn change_setting(setting: &Setting, word: &str) {
     mark(setting, settings);
     // Another tab may have changed other settings since this one has loaded them.
     let kept = stored(SETTINGS_KEY).map_or(settings, |line| PageSettings::parse(&line));
-    store(SETTINGS_KEY, &kept.with(setting.key, word).line());
+    let line = kept.with(setting.key, word).line();
+    FORGETFUL.set(!write_item(local(), SETTINGS_KEY, Some(&line)));
 }
 
 /// Whether the browser refused to store a value, because storage is blocked or full.
@@ -58,13 +59,5 @@ fn mark(setting: &Setting, settings: PageSettings) {
 fn stored(key: &str) -> Option<String> {
     let storage = local();
     FORGETFUL.set(storage.is_none());
-    storage?.get_item(key).ok()?
-}
-
-/// Writes a value to local storage. If storage is blocked or full, the value does not outlive the
-/// page.
-fn store(key: &str, value: &str) {
-    let storage = local();
-    let kept = storage.is_some_and(|storage| storage.set_item(key, value).is_ok());
-    FORGETFUL.set(!kept);
+    read_item(storage, key)
 }

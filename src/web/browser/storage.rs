@@ -97,6 +97,19 @@ pub fn session() -> Option<Storage> {
     site_storage("session").ok()
 }
 
+/// Reads a value. Blocked storage has none.
+pub(super) fn read_item(storage: Option<Storage>, key: &str) -> Option<String> {
+    storage?.get_item(key).ok()?
+}
+
+/// Stores a value, or with `None` removes it. Returns whether that succeeded.
+pub(super) fn write_item(storage: Option<Storage>, key: &str, text: Option<&str>) -> bool {
+    storage.is_some_and(|storage| match text {
+        Some(text) => storage.set_item(key, text).is_ok(),
+        None => storage.remove_item(key).is_ok(),
+    })
+}
+
 /// Local storage. Blocked storage reads as empty and refuses writes.
 struct LocalStorage(Option<Storage>);
 
@@ -148,14 +161,10 @@ pub fn tabs() -> [u64; 2] {
     if now != 0 {
         return [now, before];
     }
-    let session = session();
-    let was = session.as_ref().and_then(|s| s.get_item(TAB_KEY).ok().flatten());
-    let was = was.and_then(|text| text.parse().ok()).unwrap_or(0);
+    let was = read_item(session(), TAB_KEY).and_then(|text| text.parse().ok()).unwrap_or(0);
     // Always create a new id, so that a duplicated tab differs from its original.
     let new = (js_sys::Math::random() * 9_007_199_254_740_991.0) as u64 + 1;
-    if let Some(session) = session {
-        let _ = session.set_item(TAB_KEY, &new.to_string());
-    }
+    write_item(session(), TAB_KEY, Some(&new.to_string()));
     TABS.set([new, was]);
     [new, was]
 }

@@ -4,16 +4,14 @@
 use lockscope_lesson::{Lesson, NextLesson};
 use lockscope_state::State;
 
-use super::storage::session;
+use super::storage::{read_item, session, write_item};
 
 fn stored(key: &str) -> String {
-    session().and_then(|storage| storage.get_item(key).ok()?).unwrap_or_default()
+    read_item(session(), key).unwrap_or_default()
 }
 
 fn store(key: &str, value: &str) {
-    if let Some(storage) = session() {
-        let _ = storage.set_item(key, value);
-    }
+    write_item(session(), key, Some(value));
 }
 
 /// Lets the lesson lead on along the path that the reader chose. `home.js` stores that path.
@@ -98,15 +96,10 @@ const PREVIOUS_STUDENT_KEY: &str = "lockscope.previous-student";
 
 /// Notes from whom the current student has taken over this tab. `None` forgets that.
 pub fn keep_previous_student(id: Option<&str>) {
-    if let Some(storage) = session() {
-        let _ = match id {
-            Some(id) => storage.set_item(PREVIOUS_STUDENT_KEY, id),
-            None => storage.remove_item(PREVIOUS_STUDENT_KEY),
-        };
-    }
+    write_item(session(), PREVIOUS_STUDENT_KEY, id);
 }
 
 /// The id that [`keep_previous_student`] has stored. The first student's is empty.
 pub fn previous_student() -> Option<String> {
-    session()?.get_item(PREVIOUS_STUDENT_KEY).ok()?
+    read_item(session(), PREVIOUS_STUDENT_KEY)
 }
