@@ -255,7 +255,6 @@ impl TagWriter<'_> {
             let chunks = program.chunks.get(system).map(|files| files.join(" "));
             boot = boot.with("data-playground", versioned(PACKED, self.files)?);
             boot = boot.with("data-chunks", chunks.unwrap_or_default());
-            tags.push(self.module("playground.js")?);
         }
         tags.extend([boot, self.deferred(FROM_FILE)?]);
         let link = |rel: &str, to: &str| {

@@ -23,7 +23,11 @@ pub fn add(
         that you break and fix.";
     // A browser makes the same replacement before it compares the hash.
     let style = String::from_utf8_lossy(&sheet).replace("\r\n", "\n");
+    let stills = playground.map(|_| versioned("playground.js", files)).transpose()?;
+    let stills =
+        stills.map(|address| format!(r#"<script type="module" src="{address}"></script>"#));
     let parts = [
+        ("stills script", stills.unwrap_or_default()),
         ("style hash", integrity(style.as_bytes())),
         ("style", style),
         ("views", pages::start_page_of(course, areas, playground)),

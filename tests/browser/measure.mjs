@@ -122,10 +122,10 @@ function noteTakeover() {
 /** Runs in the page before its scripts. Presses the start page's main button again and again, and notes when the answer is painted. */
 function pressUntilAnswered() {
   const timer = setInterval(() => {
-    const main = document.querySelector(".play .main-button");
-    if (!main?.textContent.includes("Wake")) return main?.click();
+    document.querySelector(".play .main-button")?.click();
+    if (!document.querySelector(".play .main-button")?.textContent.includes("Wake")) return;
     clearInterval(timer);
-    return requestAnimationFrame(() => setTimeout(() => { globalThis.answered = performance.now(); }));
+    requestAnimationFrame(() => setTimeout(() => { globalThis.answered = performance.now(); }));
   }, 20);
 }
 

@@ -43,6 +43,19 @@ test("the program carries on from the still that is showing, and nothing moves",
   }))));
 });
 
+test("the first press does not wait for the page's other scripts", page(async ({ open, t }) => {
+  const { url, release } = await held(t, /loader\.js/);
+  const tab = await open("favicon.svg", { url, started: false, ...WINDOW });
+  await tab.goto(url, { waitUntil: "commit" });
+  await tab.waitForFunction(() => {
+    document.querySelector(".play .main-button")?.click();
+    return document.querySelector("#playground")?.dataset.presses;
+  });
+  await says(tab, STOPS[1]);
+  release();
+  await live(tab);
+}));
+
 test("a card's button turns the still too, and a double click turns only one", page(async ({ open, t }) => {
   const { url } = await held(t, MAIN_MODULE);
   const tab = await open("", { url, ignoring, ...WINDOW });
