@@ -13,7 +13,7 @@
 //! | what a press does | `hand.rs`, and `row_fault.rs` for a row of the sequence diagram |
 //! | where a harmless fault gets its stop | `conclusion.rs` |
 //! | the two sides of a partition | `partition.rs` |
-//! | where a lesson's deed gets its button | `offer.rs` |
+//! | where the action that a lesson asks for gets its button | `deed_target.rs` |
 //! | how fast time passes | `tempo.rs` |
 //! | how an event is told | `remarks/` |
 //! | which words stand under the picture | `caption.rs` |

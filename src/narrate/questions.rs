@@ -1,6 +1,7 @@
 //! Explains "Cannot tell": what the run shows, and which declaration would decide.
 
 use lockscope_core::judge::{EventMeaning, Question};
+use lockscope_core::sim::{Micros, ProcId};
 
 use crate::format::moment;
 use crate::narrator::Narrator;
@@ -11,16 +12,7 @@ impl Narrator<'_> {
     pub(super) fn open_question(&self) -> Option<String> {
         let name = |client| self.name(client);
         Some(match *self.judged.questions.first()? {
-            Question::IdleHolder { holder, waiter } => {
-                let wait = waiter.map(|(who, since)| {
-                    format!("{} has waited since {}. ", name(who), moment(since))
-                });
-                let (holder, lock) = (name(holder), self.run.names().wording.lock);
-                format!(
-                    "{}{holder} keeps the {lock}, but has written nothing for a while. {holder} may be idle or stuck. {JOB_DECIDES}",
-                    wait.unwrap_or_default()
-                )
-            }
+            Question::IdleHolder { holder, waiter } => self.idle_holder(holder, waiter),
             Question::BusyHolder { holder, waiter } => {
                 let (holder, waiter) = (name(holder), name(waiter));
                 format!(
@@ -81,6 +73,16 @@ impl Narrator<'_> {
                 self.row(row)
             ),
         })
+    }
+
+    fn idle_holder(&self, holder: ProcId, waiter: Option<(ProcId, Micros)>) -> String {
+        let wait = waiter
+            .map(|(who, since)| format!("{} has waited since {}. ", self.name(who), moment(since)));
+        let (holder, lock) = (self.name(holder), self.run.names().wording.lock);
+        format!(
+            "{}{holder} keeps the {lock}, but has written nothing for a while. {holder} may be idle or stuck. {JOB_DECIDES}",
+            wait.unwrap_or_default()
+        )
     }
 
     /// Where the system has transactions, `begin` opens one.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockscope_core::sim::instead;
 use lockscope_lesson::quiz::QUIZ;
 use lockscope_lesson::{FileKind, Lesson, Located, misconception, read_toml};
+use lockscope_narrate::tally;
 use serde_json::json;
 
 use super::file::{Idea, Mistake, QuizFile, Template};
@@ -159,10 +160,11 @@ impl Bank {
 
     /// What `check` says about a quiz without mistakes.
     pub(crate) fn summary(&self, file: &str) -> [String; 2] {
-        let (templates, instances) = (self.templates.len(), self.instances().count());
+        let templates = tally(self.templates.len() as u32, "template");
+        let instances = tally(self.instances().count() as u32, "instance");
         let BlindScores { chance, same_place, longest } = self.blind_scores();
         [
-            format!("{file}: {instances} instances of {templates} templates passed"),
+            format!("{file}: {instances} of {templates} passed"),
             format!(
                 "{file}: guessing scores {chance:.0} %, the same place {same_place:.0} %, \
                  the longest answer {longest:.0} %"
