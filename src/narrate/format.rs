@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{Operation, Token};
 use lockscope_core::run::{Names, Run};
-use lockscope_core::sim::{Halt, Micros};
+use lockscope_core::sim::{Halt, Local, Micros};
 use lockscope_core::systems::{Body, NumberFormat};
 
 /// Formats a token for display.
@@ -117,6 +117,12 @@ const HOUR: u64 = 3_600_000_000;
 pub fn amount(run: &Run, amount: i64) -> String {
     let currency = one_line(run.compiled.scenario.currency.as_deref().unwrap_or_default());
     format!("{}{currency}{}", if amount < 0 { "−" } else { "" }, amount.unsigned_abs())
+}
+
+/// Formats a clock reading, which may be negative: `12.40 s`, `-0.50 s`.
+pub fn reading(at: Local) -> String {
+    let sign = if at.0 < 0 { "-" } else { "" };
+    format!("{sign}{}", moment(Micros(at.0.unsigned_abs())))
 }
 
 /// `1 request`, `1,350 requests`.

@@ -10,9 +10,8 @@ use lockscope_core::sim::{
 };
 use lockscope_core::systems::{Fact, Locks, NumberFormat, ON_DISK, Piece, TableRow, UNNUMBERED};
 
-use super::format::{change, hex, moment, one_line, span, stopped};
+use super::format::{change, hex, moment, one_line, reading, span, stopped};
 use super::narrator::Narrator;
-use super::perspective::reading;
 
 /// The key of the row that shows the state of a client's main program.
 pub const PROGRAM: &str = "program";

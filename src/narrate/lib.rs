@@ -64,7 +64,8 @@ pub use evidence::{Evidence, EvidenceRow};
 pub use exhaustive::{bounds, without_pause};
 pub use findings::lost_counter;
 pub use format::{
-    amount, carried, change, figure, isolated, moment, named_token, ordinal, span, stopped, tally,
+    amount, carried, change, figure, isolated, moment, named_token, ordinal, reading, span,
+    stopped, tally,
 };
 pub use harm::Harm;
 pub use headline::{Explained, explained, explained_at, explained_for_goal, headline};
@@ -78,8 +79,7 @@ pub use markdown::markdown;
 pub use mermaid::{TOO_LONG_FOR_MERMAID, fits_mermaid, mermaid};
 pub use named_steps::NamedSteps;
 pub use perspective::{
-    message_words, own_report, own_time, own_world, reading, seen_sentence, seen_words,
-    worth_telling,
+    message_words, own_report, own_time, own_world, seen_sentence, seen_words, worth_telling,
 };
 pub use phases::{Phase, phases};
 pub use quorum::{is_latency, validity_terms};

@@ -10,16 +10,10 @@ use lockscope_core::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId, What, 
 use lockscope_core::systems::{Fact, Locks, Mechanism, UNNUMBERED};
 
 use super::articles::sentence_case;
-use super::format::{carried, moment, span};
+use super::format::{carried, reading, span};
 use super::inspector::{NodeReport, last_of};
 use super::narrator::Narrator;
 use super::sentence::{fill, request};
-
-/// Formats a clock reading, which may be negative: `12.40 s`, `-0.50 s`.
-pub fn reading(at: Local) -> String {
-    let sign = if at.0 < 0 { "-" } else { "" };
-    format!("{sign}{}", moment(Micros(at.0.unsigned_abs())))
-}
 
 /// The sentence for an event that a node has seen, without the time.
 pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
