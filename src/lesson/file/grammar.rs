@@ -33,66 +33,69 @@ pub const WORDS: &[Form] = &[
     call(
         "acquire [LOCK] [shared] [as LOCAL] [within DURATION]",
         "acquire within 5s",
-        &["ok", "timeout", "closed"],
+        &["ok", "refused", "rejected", "timeout", "closed"],
         "Asks for a lock and waits for the grant, at most for the given duration. The default is \
          the first lock. After the grant, the client thinks it holds the lock, and a critical \
-         section begins unless one is open. The local gets the token.",
+         section begins, or continues from another lock, a transaction or unlocked reads. The \
+         local gets the token, or 0.",
     ),
     call(
         "enter [LOCK] [shared]",
         "enter",
         &["ok", "refused", "closed"],
-        "Joins the end of the queue, in a system whose clients maintain the queue. This is the \
-         first of the four steps of `acquire`.",
+        "Joins the end of the queue, in ZooKeeper only. This is the first of the four steps of \
+         `acquire`.",
     ),
     call(
         "list [LOCK]",
         "list",
         &["ok", "refused", "lost", "closed"],
-        "Reads the queue. Ok: the client is first and now thinks it holds the lock. Refused: \
-         another client is ahead. Lost: the client's entry no longer exists.",
+        "Reads the queue. Ok: no entry blocks the client, which now thinks it holds the lock. \
+         Refused: an entry does. Lost: the client's entry no longer exists.",
     ),
     call(
         "watch [LOCK]",
         "watch",
         &["ok", "refused", "closed"],
-        "Sets a watch on the entry that was ahead of the client in the list. Refused: that entry \
-         no longer exists.",
+        "Sets a watch on the entry that was ahead of the client in the list, or as `lock.watch` \
+         says. Refused: there is no such entry.",
     ),
     call(
         "await [LOCK]",
         "await",
         &["ok", "refused", "lost"],
-        "Waits for a notification. Ok: an entry was deleted or the connection was lost, so the client must list the queue \
-         again. Refused: the client has no watch. Lost: its session has expired.",
+        "Waits for a notification. Ok: the watch has fired or the connection was lost, so the \
+         client must list the queue again. Refused: the client has no watch. Lost: its session has \
+         expired.",
     ),
     call(
         "renew [LOCK]",
         "renew",
-        &["ok", "refused", "timeout", "closed"],
-        "Asks the lock service to renew the lease. After a refusal, the client stops thinking it \
-         holds the lock. A timeout changes nothing, except on PostgreSQL.",
+        &["ok", "refused", "rejected", "timeout", "closed"],
+        "Asks the lock service to renew the lease. Some systems only test the hold. If the \
+         service refuses, the client stops thinking it holds the lock. A timeout changes nothing, \
+         except on PostgreSQL.",
     ),
     call(
         "release [LOCK]",
         "release",
-        &["ok", "refused", "timeout", "closed"],
-        "Ends the critical section and sends a release. The client stops thinking it holds the \
-         lock. Refused: the client no longer held the lock.",
+        &["ok", "refused", "rejected", "timeout", "closed"],
+        "Releases the lock. Unless an outer hold remains, the client stops thinking it holds it. \
+         A critical section ends with its last lock. Refused: no hold was found to release.",
     ),
     call(
         "check [LOCK]",
         "check",
         &["ok", "lost"],
         "Compares the client's deadline with its own clock, without sending a message. Lost: the \
-         client stops thinking it holds the lock.",
+         client stops thinking it holds the lock, if it did.",
     ),
     call(
         "give-up [LOCK]",
         "give-up",
         &["ok"],
-        "Treats the lock as lost and ends the critical section. The client sends no message and \
-         runs no handler.",
+        "Treats the lock as lost. A critical section ends with its last lock. The client sends no \
+         message and runs no handler.",
     ),
     call(
         "read CELL [as LOCAL] [under LOCK] [fence TOKEN] [within DURATION]",
@@ -107,9 +110,9 @@ pub const WORDS: &[Form] = &[
         &["ok", "rejected", "timeout", "closed"],
         "Writes an expression over locals to a cell. The write carries the client's latest token \
          for the cell's lock, or for the lock after `under`. The resource checks the condition \
-         atomically with the write. The condition `version` requires the version that this \
-         task last read or wrote. Any other condition is an expression over that resource's \
-         cells and the locals.",
+         atomically with the write. The condition `version` requires the version that this task, \
+         or else another, last read or wrote. Any other condition is an expression over that \
+         resource's cells and the locals.",
     ),
     call(
         "insert CELL = EXPRESSION [under LOCK] [fence TOKEN] [within DURATION]",
@@ -122,7 +125,7 @@ pub const WORDS: &[Form] = &[
         "claim",
         &["ok", "rejected", "timeout", "closed"],
         "Sends the token to every resource that the lock guards or that a program accesses \
-         `under` the lock. No cell changes.",
+         `under` the lock, until one fails. No cell changes.",
     ),
     call(
         "begin",

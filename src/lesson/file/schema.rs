@@ -177,10 +177,12 @@ fn keys() -> Value {
 fn outcomes() -> Value {
     let about = |o: &Outcome| match o {
         Outcome::Ok => "The call succeeded.",
-        Outcome::Refused => "The lock service refused the request.",
-        Outcome::Rejected => "The resource rejected the operation.",
+        Outcome::Refused => "The service or library refused the request, or found nothing.",
+        Outcome::Rejected => {
+            "The resource rejected the operation, or a server replied with an error."
+        }
         Outcome::Timeout => "The call timed out. It may or may not have taken effect.",
-        Outcome::Lost => "The client found that its own deadline had passed.",
+        Outcome::Lost => "The client found that it has no valid lock, queue entry or session.",
         Outcome::Closed => "The connection was reset. The call may or may not have taken effect.",
     };
     Outcome::ALL.iter().map(|o| json!({ "outcome": o.word(), "about": about(o) })).collect()

@@ -9,8 +9,9 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Term,
         default: "45s",
         fixed: true,
-        about: "How long the broker waits for a heartbeat before it removes a consumer. \
-                A real broker refuses less than its `group.min.session.timeout.ms`, which is 6 s by default.",
+        about: "How long the broker waits for a heartbeat or commit before it removes a consumer. \
+                A real broker refuses less than its `group.min.session.timeout.ms`, which is 6 s \
+                by default.",
     },
     Setting {
         key: "consumer.heartbeat",

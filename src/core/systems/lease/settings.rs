@@ -56,7 +56,8 @@ pub(super) const SETTINGS: &[Setting] = &[
         default: "correct",
         fixed: false,
         about: "What the lock service does with a renewal when the lease no longer exists: it \
-                refuses the renewal; it silently recreates the lease as an exclusive one.",
+                refuses the renewal; it silently recreates the lease as an exclusive one, if the \
+                lock is free.",
     },
     Setting {
         key: "release.rule",

@@ -74,8 +74,8 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: "How long a session may be idle outside a transaction (`idle_session_timeout`). \
-                `0s` sets no limit.",
+        about: "How long a session may be idle outside a transaction (`idle_session_timeout`), \
+                unless it is in the pool. `0s` sets no limit.",
     },
     Setting {
         key: "postgres.idle_in_transaction",
@@ -99,8 +99,8 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["auto", "session"]),
         default: "auto",
         fixed: false,
-        about: "With `auto`, a lock taken inside a transaction ends with that transaction. With \
-                `session`, every lock lasts until its release.",
+        about: "With `auto`, an `acquire` or `try-acquire` inside a transaction locks until that \
+                ends. With `session`, it locks until `release`.",
     },
     Setting {
         key: "lock.key",
@@ -153,7 +153,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Span,
         default: "0s",
         fixed: false,
-        about: "How long the pool keeps an unused session. `0s` sets no limit. PgBouncer’s \
-                default is 600 s.",
+        about: "How long a `transaction` pool keeps an unused session. `0s` sets no limit. \
+                PgBouncer’s default is 600 s.",
     },
 ];

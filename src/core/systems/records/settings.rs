@@ -39,8 +39,9 @@ pub(super) const ELECTOR: &[Setting] = &[
         default: "deadline",
         fixed: false,
         about: "What ends an unanswered renewal: the renew deadline; also a timeout of half that \
-             deadline, as `NewFromKubeconfig` sets; nothing. `none` selects the whole loop of \
-             client-go 5.0, which reads before each update and counts from the last success.",
+                deadline, at least 1 s, as `NewFromKubeconfig` sets; nothing. `none` selects the \
+                whole loop of client-go 5.0, which reads before each update and counts from the \
+                last success.",
     },
     Setting {
         key: "leader.identity",

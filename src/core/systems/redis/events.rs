@@ -32,7 +32,8 @@ pub(super) const SUBSCRIBE: EventSpec = EventSpec {
 pub(super) const VOTES: EventSpec = EventSpec {
     kind: "votes",
     meaning: EventMeaning::Votes,
-    about: "A program’s command to all nodes has ended after `span`, with `value` times yes.",
+    about: "A program’s attempt or renewal on all nodes has ended after `span`, with `value` \
+            times yes.",
     weight: Weight::Decision,
     says: "{node} has a yes from {value} of the nodes, after {span}.",
     mark: None,

@@ -16,7 +16,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(NAMES),
         default: "by-the-book",
         fixed: false,
-        about: "Which client library to simulate. The profile sets the client settings, but a \
+        about: "Which client library to simulate. The profile sets most client settings, but a \
                 scenario can override them.",
     },
     Setting {
@@ -172,7 +172,7 @@ pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(WORDS),
         default: "by-the-book",
         fixed: false,
-        about: "Which client library to simulate. The profile sets all client settings, but a \
+        about: "Which client library to simulate. The profile sets most client settings, but a \
                 scenario can override them.",
     },
     Setting { default: "200ms", ..JITTER },
@@ -219,9 +219,9 @@ pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
         default: "try",
         fixed: false,
         about: "When a client starts counting the TTL: at the start of the successful attempt; at \
-                the start of the first attempt; at the last reply, when it resets the TTL of all \
-                its keys. Until that reset, the keys last twice the client’s time budget. The \
-                budget is at most 1.5 s per node.",
+                the start of the first attempt, and anew after a late majority; at the last reply, \
+                when it resets the TTL of all its keys. Until that reset, the keys last twice the \
+                client’s time budget. The budget is at most 1.5 s per node.",
     },
     Setting {
         key: "redlock.elapsed",
@@ -261,8 +261,8 @@ pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["no", "raise"]),
         default: "no",
         fixed: false,
-        about: "What a client does when a Redis node does not reply: it counts a refusal; it \
-                gives up and leaves its keys, even if a majority granted the lock in time.",
+        about: "What a client does when a Redis node does not reply to an attempt: it counts a \
+                refusal; if a majority granted the lock in time, it gives up and leaves its keys.",
     },
     Setting {
         key: "redlock.tries",

@@ -38,7 +38,9 @@ pub(super) const WORDS: &[OwnWord] = &[
         "SET",
         doc(
             "SET KEY VALUE [NX|XX|IFEQ VALUE] [GET] [EX SECONDS|PX MILLISECONDS|EXAT TIME|PXAT TIME|KEEPTTL]",
-            "Sets the key: with `NX` only if it is absent, with `XX` only if it exists, with `IFEQ` only if it has that value. Without a TTL, the key never expires. The options can have any order."
+            "Sets the key: with `NX` only if it is absent, with `XX` only if it exists, with \
+             `IFEQ` only if it has that value. Without a TTL or `KEEPTTL`, the key never expires. \
+             `IFEQ` needs Redis 8.4 or Valkey. The options can have any order."
         )
     ),
     word!("SETNX", doc("SETNX KEY VALUE", "Sets the key only if it is absent. It never expires.")),
@@ -63,7 +65,10 @@ pub(super) const WORDS: &[OwnWord] = &[
     ),
     word!("DEL", doc("DEL KEY", "Deletes the key, whoever has set it.")),
     word!("UNLINK", doc("UNLINK KEY", "Does the same as `DEL`.")),
-    word!("DELEX", doc("DELEX KEY IFEQ VALUE", "Deletes the key only if it has that value.")),
+    word!(
+        "DELEX",
+        doc("DELEX KEY IFEQ VALUE", "Deletes the key only if it has that value. Needs Redis 8.4.")
+    ),
     word!(
         "EXPIRE",
         doc("EXPIRE KEY SECONDS [NX|XX|GT|LT]", "Gives the key a new TTL, whoever has set it.")

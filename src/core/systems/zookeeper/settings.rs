@@ -128,7 +128,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         default: "stop",
         fixed: false,
         about: "When a client stops thinking it holds the lock: when it loses its connection; \
-                when it learns that its session has expired; only when it releases the lock.",
+                when it learns that its session has expired; in neither case.",
     },
     Setting {
         key: "lock.rewatch",

@@ -65,7 +65,8 @@ pub(crate) const WORDS: &[OwnWord] = &[
         doc: Some(WordDoc {
             form: "delete [LOCK/]NUMBER",
             outcomes: &[Outcome::Ok, Refused, Closed],
-            about: "Deletes the znode with that number, whoever has created it. Refused: there is none.",
+            about: "Deletes the znode with that number, whoever has created it. It guesses names \
+                    as `exists` does. Refused: there is none.",
         }),
     },
     OwnWord {
