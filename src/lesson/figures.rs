@@ -36,7 +36,8 @@ pub const FIGURES: &[Figure] = &[
     verdict("broken_promises", "Leases that the lock service ended early."),
     verdict(
         "outlived",
-        "Leases that a client overran: its operation arrived after the guaranteed time.",
+        "Leases that a client overran: its operation arrived after the guaranteed time or its \
+         release.",
     ),
     verdict(
         "stale_attempts",
@@ -49,9 +50,12 @@ pub const FIGURES: &[Figure] = &[
     verdict(
         "legit_rejected",
         "Operations that were rejected although their client held the lock and no newer grant \
-         existed. A failed `where` and an ended session do not count.",
+         existed. A failed `where` or `insert` and an ended session do not count.",
     ),
-    verdict("token_regress", "Grants whose token was not higher than an earlier grant's token."),
+    verdict(
+        "token_regress",
+        "Grants whose token was not higher than an earlier token of that lock.",
+    ),
     verdict(
         "corruption",
         "Accepted operations with a result that the critical sections could not produce one after \
@@ -59,7 +63,8 @@ pub const FIGURES: &[Figure] = &[
     ),
     verdict(
         "lost_updates",
-        "Lost updates: writes that overwrote a value that their critical section had not read.",
+        "Writes that overwrote a value that their critical section had not read, except blind \
+         writes made in turn.",
     ),
     verdict(
         "torn_sections",
@@ -77,7 +82,8 @@ pub const FIGURES: &[Figure] = &[
     ),
     verdict(
         "missed_work",
-        "Missed work: jobs and messages that nobody has done at the end, and that no running client is about to do.",
+        "Jobs, messages and rows that nobody has handled at the end, and that no running client \
+         is about to handle.",
     ),
     verdict("lost_commits", "Critical sections whose committed writes a failover lost."),
     verdict("final_broken", "1 if the scenario's final condition is false at the end, else 0."),
@@ -89,22 +95,19 @@ pub const FIGURES: &[Figure] = &[
     verdict("silent_reacquire", "Locks that a client got without an acquire instruction."),
     verdict(
         "loss_unreported",
-        "Locks that a client lost while it thought it held them. The client found out only after \
-         it had acted, or never.",
+        "Locks that a client lost while it thought it held them. It found out only after it had \
+         acted, or never, or ignored the news.",
     ),
     verdict(
         "orphan_us",
         "Time in which a client held a lock, but did not think so and had no pending request to \
          the lock service. Such a client may still write.",
     ),
-    verdict(
-        "stalled",
-        "Clients that wait or keep failing for a lock, a row or a pooled session while no work gets done.",
-    ),
+    verdict("stalled", "Clients that wait, keep failing or have given up while no work gets done."),
     verdict(
         "renewal_failures",
-        "Renewals that the client did not see confirmed before the timeout. Those of the etcd, \
-         Kubernetes and DynamoDB libraries count too.",
+        "Renewals that the client did not see confirmed before the timeout. Those of Redis's \
+         watchdog and the etcd, Kubernetes and DynamoDB libraries count too.",
     ),
     verdict(
         "undecided",
@@ -115,7 +118,7 @@ pub const FIGURES: &[Figure] = &[
         "failed_attempts",
         "Acquire requests that were refused, not answered, or not granted by enough servers.",
     ),
-    metric("wait_us_p50", "The median wait for a lock, a row or a pooled session."),
+    metric("wait_us_p50", "The median wait for a granted lock, a row or a pooled session."),
     metric("wait_us_p95", "The 95th percentile of the waits, by nearest rank."),
     metric("wait_us_max", "The longest wait."),
     metric("messages", "Messages sent, including heartbeats but not network duplicates."),
@@ -123,8 +126,8 @@ pub const FIGURES: &[Figure] = &[
         "round_trips_to_acquire",
         "Requests needed for the first grant that reached its client.",
     ),
-    metric("wakeups", "Notifications to waiting clients."),
-    metric("releases", "Releases sent."),
+    metric("wakeups", "Notifications to waiting clients, including grants from a queue."),
+    metric("releases", "Releases sent, including Redlock's after a failed try."),
     metric(
         "recovery_us",
         "The longest time from a holder's crash (or the first waiter, if later) to the next grant.",
@@ -134,7 +137,10 @@ pub const FIGURES: &[Figure] = &[
         "Time in which the lock was free although a client had asked for it. This includes the \
          request's trip to the lock service.",
     ),
-    metric("paused_us", "The total time for which processes were paused."),
+    metric(
+        "paused_us",
+        "The total time for which whole processes were paused, suspended or frozen.",
+    ),
 ];
 
 /// The value of every figure, in the order of [`FIGURES`]. `None` if a figure does not apply.

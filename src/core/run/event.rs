@@ -14,7 +14,7 @@ const KINDS: &[(&str, &str)] = &[
     ("renew", "A client asks to renew its lease."),
     ("release", "A client sends its release."),
     ("fetch-token", "A client fetches a token for a grant that it already has."),
-    ("ask-holder", "A client asks who holds a lock before it sends an unconditional release."),
+    ("ask-holder", "A client asks who holds a lock, for example before an unconditional release."),
     ("enter", "A client asks to join the queue of a lock."),
     ("list", "A client lists the queue of a lock."),
     ("watch", "A client sets a watch on the entry ahead of it, or on the whole queue."),
@@ -26,7 +26,7 @@ const KINDS: &[(&str, &str)] = &[
         "claim",
         "A client sends a claim, so that the resource knows its token before any read or write.",
     ),
-    ("send", "A process replies."),
+    ("send", "A process sends any other message, such as a reply."),
     (
         "copy",
         "The network duplicates a message on a separate connection, without the sender's \
@@ -40,15 +40,15 @@ const KINDS: &[(&str, &str)] = &[
         "A process loses a connection because its peer crashed or restarted. A paused process \
          notices when it wakes up.",
     ),
-    ("grant", "The lock service grants a lock."),
-    ("mint", "A grant gets its token."),
+    ("grant", "The lock service grants a lock, or a client declares or assumes one."),
+    ("mint", "A grant without a token gets one."),
     ("extend", "The lock service accepts a renewal."),
     (
         "shift",
         "A change of a server's clock moves the time at which a lease or key expires. Nothing \
          expires while that clock is frozen.",
     ),
-    ("refuse", "The lock service refuses a request."),
+    ("refuse", "The lock service or the client's library refuses a request."),
     ("queue", "The lock service adds a client to its queue."),
     ("wake-up", "The lock service notifies a waiting client of a change."),
     ("expire", "A lock expires."),
@@ -65,16 +65,23 @@ const KINDS: &[(&str, &str)] = &[
     ("lapse", "A session times out because the server has not heard from its client."),
     ("lead", "A server takes over from another server in a failover."),
     ("evict", "A server evicts a lock, or deletes it for an administrator."),
-    ("keep", "One of several independent servers sets, deletes or extends its key for a lock."),
+    (
+        "keep",
+        "One of several independent servers sets, extends, deletes or loses its key for a lock.",
+    ),
     ("decline", "One of several independent servers refuses a client's request."),
     (
         "count",
         "A client counts the replies of the independent servers and decides whether it \
         holds the lock.",
     ),
-    ("answer", "A client's request to the lock service finishes."),
-    ("believe", "A client receives a grant and now thinks it holds the lock."),
-    ("doubt", "A client stops thinking it holds the lock."),
+    ("answer", "A client's call to the lock service finishes, after any retries."),
+    ("believe", "A client starts to think it holds the lock, at its grant or `locked` line."),
+    (
+        "doubt",
+        "A client stops thinking it holds the lock, ignores a refused renewal or gives up \
+         waiting.",
+    ),
     ("check", "A client checks its own deadline."),
     ("begin", "A critical section begins."),
     ("job", "A client names the job of its critical section."),
@@ -94,7 +101,7 @@ const KINDS: &[(&str, &str)] = &[
     ("hand", "A manual action arrives: a token at a resource, or a command at a server."),
     ("pass", "The resource accepts a token that was sent by hand."),
     ("block", "The resource rejects a token that was sent by hand."),
-    ("told", "A client receives the reply to a write or a claim, or times out."),
+    ("told", "A client's write or claim returns, or its read fails."),
     ("work", "A task uses the processor."),
     ("sleep", "A task waits for a timer."),
     ("handle", "A notification starts a handler, or `spawn` starts a task."),
@@ -119,7 +126,7 @@ const KINDS: &[(&str, &str)] = &[
     ("set", "A setting changes."),
     (
         "limit",
-        "The run ends because a program never waits, or because the run has reached a limit on \
+        "The run ends because a program never waits or has an arithmetic error, or at a limit on \
          its events, instructions, stored data or scans.",
     ),
 ];

@@ -183,7 +183,7 @@ pub static FAULTS: &[FaultSpec] = &[
             "at TIME shut-down NODE",
             "at 2s shut-down resource",
             "The process shuts down in order. A server syncs all its writes. A client stops its \
-             program and closes its library.",
+             program and, unless paused, closes its library.",
         )],
     },
     FaultSpec {
@@ -198,7 +198,7 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: &[(
             "at TIME restart NODE",
             "at 6s restart client-a",
-            "A process that is down restarts from its first line.",
+            "A process that crashed or was shut down restarts from its first line.",
         )],
     },
     FaultSpec {
@@ -378,7 +378,8 @@ pub static FAULTS: &[FaultSpec] = &[
         docs: &[(
             "at TIME terminate SERVER CLIENT",
             "at 4s terminate postgres client-a",
-            "An administrator ends the client’s session. The client finds out at its next request.",
+            "An administrator ends the client’s session. The client finds out from its pending or \
+             next request.",
         )],
     },
 ];

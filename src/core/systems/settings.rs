@@ -81,8 +81,8 @@ pub const COMMON: &[Setting] = &[
         kind: SettingKind::Span,
         default: "2s",
         fixed: false,
-        about: "How long a client waits for a reply before it times out. This timeout does not \
-                apply to a queued acquire.",
+        about: "How long a client waits for a reply before it times out. It does not apply to a \
+                queued acquire, or to requests to ZooKeeper, Redlock or Kubernetes.",
     },
     Setting {
         key: "acquire.wait",
@@ -97,7 +97,7 @@ pub const COMMON: &[Setting] = &[
         kind: SettingKind::Span,
         default: "1s",
         fixed: false,
-        about: "How long a refused client waits before it retries.",
+        about: "How long a refused client waits before it retries, except on Kubernetes.",
     },
     Setting {
         key: "renew.failure",
@@ -162,10 +162,10 @@ pub const COMMON: &[Setting] = &[
         fixed: false,
         about: "What the resource checks: nothing; token >= the highest token; token > the \
                 highest token; token >= the highest token, but it writes `resource.gap` later; \
-                token >= a highest token that a restart erases; that the token was claimed; that \
-                the token was claimed last; that the cell still has the version that the writer \
-                read; that the lock service confirms the holder's token; nothing, because its \
-                gateway checks token >= the highest token.",
+                token >= a highest token that a restart erases; that the token is the highest \
+                claimed; that the token was claimed last; that the cell still has the version \
+                that the writer read; that the lock service confirms the holder's token; nothing, \
+                because its gateway checks token >= the highest token.",
     },
     Setting {
         key: "resource.gap",
@@ -203,7 +203,7 @@ pub const COMMON: &[Setting] = &[
         kind: SettingKind::Choice(&["plain", "token"]),
         default: "plain",
         fixed: false,
-        about: "Whether reads also carry the token and raise the resource's highest token.",
+        about: "Whether a token check also applies to reads, which then raise the highest token.",
     },
 ];
 
