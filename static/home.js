@@ -68,6 +68,8 @@ const summaryLead = views.get(SUMMARY)?.querySelector("hgroup p");
 const endOfCore = summaryLead?.textContent;
 /** A link that names no part, exercise or view leads to where the reader has stopped. */
 const plainLinks = [...home.querySelectorAll("a[data-lesson]:not(.start-button)")].filter((link) => !link.hash);
+/** Each challenge's link, with its address before any attempt. */
+const challengeLinks = new Map([...home.querySelectorAll(".challenges a")].map((link) => [link, link.hash]));
 const isDone = (card) => progress.isDone(card.dataset.lesson);
 const indexOfLesson = (id) => lessonCards.findIndex((card) => card.dataset.lesson === id);
 const titleOf = (card) => (card.querySelector(".card-title") ?? card.firstChild).textContent;
@@ -133,7 +135,8 @@ function showProgress() {
   for (const link of home.querySelectorAll(".unlisted a")) link.parentElement.hidden = !isDone(link);
   // Without a network, the marks stay as they are.
   if (home.querySelector(".card-facts .card-done")) markMistakes().catch(() => {});
-  const challenges = [...home.querySelectorAll(".challenges a")];
+  for (const [link, start] of challengeLinks) link.hash = progress.placeIn(link.dataset.lesson) || start;
+  const challenges = [...challengeLinks.keys()];
   if (challenges.length > 0) showAfter(views.get(CHALLENGES).querySelector("h2"), WORDS.solvedOf(challenges.filter(isDone).length, challenges.length));
   const [card, open] = [cardToGoOnWith(), coreCards.filter((one) => !isDone(one))];
   const minutes = open.reduce((sum, one) => sum + Number(one.dataset.minutes), 0);

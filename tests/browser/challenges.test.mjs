@@ -27,6 +27,25 @@ test("a solved challenge gets its tick, and leads to the next one", page(async (
   await tab.getByRole("link", { name: "All challenges" }).click();
   await rows(tab).first().getByText("Solved").waitFor();
   await tab.getByText("1 of 12 solved").waitFor();
+  await rows(tab).first().click();
+  await tab.locator(".task-goal.is-solved").waitFor();
+}));
+
+test("the list leads back to the last attempt at a challenge, also after a look at the solution", page(async ({ open }) => {
+  const tab = await openToday(open, "#/challenges");
+  const reopen = async () => {
+    await tab.getByRole("link", { name: "All challenges" }).click();
+    await rows(tab).nth(3).click();
+  };
+  await rows(tab).nth(3).click();
+  const ttl = tab.getByLabel("TTL, seconds");
+  await ttl.fill("3");
+  await ttl.press("Enter");
+  await reopen();
+  assert.equal(await ttl.inputValue(), "3");
+  await tab.getByRole("button", { name: "Show a solution" }).click();
+  await reopen();
+  assert.equal(await ttl.inputValue(), "3");
 }));
 
 test("each challenge opens the task that the list states, and a solution that was only shown earns no tick", page(async ({ open }) => {

@@ -23,7 +23,8 @@ extern "C" {
     #[wasm_bindgen(js_name = markShown)]
     pub fn mark_shown(exercise: &str);
 
-    /// Notes the part that the learner has come to. The opening's is empty.
+    /// Notes the part that the learner has come to. The opening's is empty. The place in an
+    /// [`exercise`] is the query of a link to the learner's attempt.
     #[wasm_bindgen(js_name = notePlace)]
     pub fn note_place(lesson: &str, part: &str);
 }

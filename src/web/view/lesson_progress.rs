@@ -1,10 +1,11 @@
 //! Keeps the record of progress in step with a lesson: the place, the exercises and the finish.
 
 use lockscope_state::action::PageAction;
+use lockscope_state::links::address::Route;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use crate::browser::dispatch::StateProps;
+use crate::browser::dispatch::{Shared, StateProps};
 use crate::browser::{self, progress, site};
 
 /// A learner's own file is no part of the course, and a student's answer is not the teacher's work.
@@ -20,8 +21,27 @@ pub fn recall(state: State) -> State {
     })
 }
 
+/// Notes the learner's attempt at an exercise, so that the list of challenges leads back to it.
+#[hook]
+fn use_attempt(state: &Shared<State>) {
+    let is_first = use_mut_ref(|| true);
+    let is_dragging = state.current.editing().drag.is_some();
+    let (now, state) = ((state.edits().to_vec(), state.at_goal(), is_dragging), state.clone());
+    use_effect_with(now, move |_| {
+        // The run that a page opens with may be somebody else's.
+        let is_own = !is_first.replace(false) && is_recorded(&state) && !state.shows_solution();
+        let is_direct = state.story.slide() == 0 && !state.is_homework();
+        if let Some(level) = state.story.level().filter(|_| is_own && is_direct && !is_dragging) {
+            let route = if state.is_at_start_of_task() { String::new() } else { Route::of(&state) };
+            let query = route.split_once('?').unwrap_or_default().1;
+            progress::note_place(&progress::exercise(&state.lesson().id, level), query);
+        }
+    });
+}
+
 #[hook]
 pub fn use_progress(props: &StateProps) {
+    use_attempt(&props.state);
     let (StateProps { state, to }, story) = (props.clone(), &props.state.story);
     let now = (story.slide(), story.tasks().clone(), state.has_finished());
     // A lesson that opens at its start says nothing about where the learner had stopped.
