@@ -36,11 +36,11 @@ export const markShown = (/** @type {string} */ exercise) => write(`shown.${exer
 export const hasRead = (/** @type {string} */ page) => read(`read.${page}`) === "1";
 export const markAsRead = (/** @type {string} */ page) => write(`read.${page}`);
 
-/** The lesson of the course that the learner has worked on last. */
+/** The lesson of the course that the learner has worked on last. Looking at a finished one does not count. */
 export const lastLesson = () => read("last-lesson");
-export const keepLastLesson = (/** @type {string} */ lesson) => write("last-lesson", lesson);
+export const keepLastLesson = (/** @type {string} */ lesson) => isDone(lesson) || write("last-lesson", lesson);
 
-/** The part at which the learner has stopped in a lesson. It is empty for the opening. */
+/** The part at which the learner has stopped in a lesson. It is empty for the opening. An exercise has the query of their last attempt. */
 export function placeIn(/** @type {string} */ lesson) {
   // Versions up to 0.8.0 kept one place, as a route.
   return read(`place.${lesson}`) ?? read("last-part")?.split(`#/lesson/${lesson}?part=`)[1] ?? "";

@@ -95,6 +95,15 @@ test("each lesson is one tab stop, in the order of the course", page(async ({ op
   }
 }));
 
+test("a look at a finished lesson leaves the main button at the unfinished one", page(async ({ open }) => {
+  const tab = await open("#/lessons", { url });
+  await finish(tab, "lease-expiration");
+  for (const id of ["redlock", "lease-expiration"]) await tab.goto(`${url}lessons/${id}.html`);
+  await tab.goto(`${url}#/lessons`);
+  await running(tab);
+  assert.equal(await link(tab, /^Go on with/).getAttribute("href"), `${url}lessons/redlock.html`);
+}));
+
 test("the main button goes on with the open lesson, then with the core, and then with the rest", page(async ({ open }) => {
   const tab = await open("#/lessons", { url });
   const ids = (await hrefs(lessonLinks(tab))).map((href) => /([a-z0-9-]+)\.html$/.exec(href)[1]);
