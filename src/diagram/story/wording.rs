@@ -249,7 +249,10 @@ impl Wording<'_> {
             run.carries_lock_value(op)
                 && !matches!(run.check(run.record.sending(id)), Check::Token(_))
         });
-        if let Some(token) = token.filter(|_| self.shows_tokens && !is_value) {
+        // Where programs ask for the check themselves, only a request that does so names its token.
+        let is_unfenced = operation.is_some_and(|op| run.names().fences && !op.fenced)
+            && run.check(run.record.sending(id)) == Check::None;
+        if let Some(token) = token.filter(|_| self.shows_tokens && !is_value && !is_unfenced) {
             let named = match operation {
                 Some(_) if run.has_ordered_tokens() => {
                     format!("token {}", narrate::figure(run.names(), token))

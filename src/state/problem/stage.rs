@@ -6,6 +6,8 @@ use lockscope_lesson::{Lesson, PictureKind, SourceText};
 use lockscope_narrate::EvidenceRow;
 use lockscope_problem::{Problem, RoleMark, ShownRun};
 
+use crate::action::GuideAction;
+use crate::stage::HiddenDetails;
 use crate::{Destination, State};
 
 /// The stage for a run of a report, which plays at once. Without one, the first data set stands at
@@ -26,6 +28,9 @@ pub fn stage_of(problem: &Problem, programs: &[String], run: Option<&ShownRun>) 
         open(lesson)
     });
     let mut state = judged.or_else(|| open(lesson))?;
+    // The storage ignores the token of a plain write, and showing it would suggest otherwise.
+    let hidden = HiddenDetails { tokens: !state.show().run.names().fences, protocol: false };
+    state.reduce_guide(GuideAction::Hide(hidden));
     if let Some(run) = run {
         state.stage.set_missed_goal(run.result.clone());
         state.play_from_first_fault();

@@ -327,6 +327,29 @@ fn the_replay_marks_the_balance_that_misses_the_goal() {
 }
 
 #[test]
+fn the_replay_names_a_token_only_on_a_request_with_a_fence() {
+    for (read, write) in [("", ""), (" fence token", ""), ("", " fence token")] {
+        let work = WORK.replace("read balance", &format!("read balance{read}")) + write;
+        let text = format!("acquire as token; {work}; release");
+        let Verdict::Failed(failure) = verdict(5, &text) else { panic!("it passes") };
+        let stage = stage_of(&problem(5), &programs(&text), Some(&failure.run)).unwrap();
+        let marks = stage.show().picture.marks.iter();
+        let texts = Vec::from_iter(marks.filter_map(|mark| match &mark.shape {
+            Shape::Words(words) => Some(words.text.as_str()),
+            _ => None,
+        }));
+        for (call, fence) in [("read", read), ("write", write)] {
+            let calls = Vec::from_iter(texts.iter().filter(|text| text.starts_with(call)));
+            assert!(!calls.is_empty(), "{texts:?}");
+            assert!(
+                calls.iter().all(|call| call.contains("token") != fence.is_empty()),
+                "{texts:?}"
+            );
+        }
+    }
+}
+
+#[test]
 #[ignore = "long"]
 fn a_problem_about_crashes_shows_crashes_that_a_solution_withstood() {
     let recipe = "create lock ephemeral sequential as mine; loop; getChildren lock; \
