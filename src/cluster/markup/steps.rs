@@ -15,7 +15,6 @@ use crate::tiers::Tiers;
 const LETTERS: usize = 2;
 /// More steps than these stand closer together.
 const ROOMY_STEPS: usize = 5;
-const RETRY: &str = "Read or write rejected? Go back to step 1";
 
 /// The author's named steps if there are any, or else the algorithm's, or else the programs' lines.
 pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], options: &Options) -> Element {
@@ -38,10 +37,22 @@ pub fn steps(run: &Run, tiers: &Tiers, clients: &[Client], options: &Options) ->
         let recedes = here.iter().all(|client| options.recedes(client.node));
         if recedes && !here.is_empty() { item.with("data-recedes", "") } else { item }
     });
-    let retries = run.check_at(run.end) != Check::None
-        && clients.iter().any(|client| handles_rejection(run, client.node));
-    let retry = retries.then(|| item(run, algorithm.steps.len(), words("step-name", RETRY), &[]));
+    let retry = retry_step(run, clients)
+        .map(|step| item(run, algorithm.steps.len(), words("step-name", &step), &[]));
     tag("div", "algorithm", list("Steps of the algorithm", items.chain(retry)))
+}
+
+/// The step after a rejection. It names the clients that take it, unless all do.
+fn retry_step(run: &Run, clients: &[Client]) -> Option<String> {
+    let retrying = Vec::from_iter(clients.iter().filter(|own| handles_rejection(run, own.node)));
+    let who_goes = match retrying.len() {
+        0 => return None,
+        count if count == clients.len() => "Go".into(),
+        1 => format!("{} goes", names(run, &retrying)),
+        _ => format!("{} go", names(run, &retrying)),
+    };
+    (run.check_at(run.end) != Check::None)
+        .then(|| format!("Read or write rejected? {who_goes} back to step 1"))
 }
 
 /// The lists of the steps that an author has named, with each client's badge on its current one.

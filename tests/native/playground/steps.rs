@@ -112,6 +112,17 @@ fn each_client_stands_on_its_step_and_no_step_shows_that_the_run_does_not_follow
 }
 
 #[test]
+fn the_step_after_a_rejection_names_the_clients_that_take_it() {
+    let once = "acquire; read x; write x = x + 1; release";
+    let again = "loop; acquire; read x; write x = x + 1; until not rejected; release";
+    for (second, wanted) in [(again, "rejected? Go back"), (once, "rejected? A goes back")] {
+        let case = Case::new(&[("x", 0)]).set("resource.check", "token");
+        let steps = strip(&case.client("client-a", "0s", again).client("client-b", "1s", second));
+        assert!(steps.contains(wanted), "{steps}");
+    }
+}
+
+#[test]
 fn a_typed_program_keeps_the_tally_of_a_lost_vote_after_its_clean_up() {
     let program =
         "SET lock 7 NX PX 9000 on all as votes; if votes < 3; DEL lock on all; end; sleep 5s";
