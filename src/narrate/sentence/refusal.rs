@@ -42,6 +42,9 @@ impl Narrator<'_> {
                     if ask == Ask::Renew { "skips the renewal" } else { "skips the release" };
                 format!("{who} {what} because {}.", self.nothing_to_send(id, lock, client))
             }
+            (Ask::Acquire, _) if node == client => {
+                format!("{who} does not ask for {name}{}.", self.because(id, lock, client, why))
+            }
             (Ask::Acquire, _) => {
                 format!("{me} refuses {whose} lock request{}.", self.because(id, lock, client, why))
             }

@@ -115,7 +115,7 @@ pub(super) fn missing(version: Version, op: &OwnOp) -> Option<&'static str> {
         !instruction.has("IFEQ") || version.compares()
     };
     (!is_known)
-        .then_some("this server is too old for that `IFEQ`; use a Lua script, or Redis 8.4, which is `redis-8.4` in a scenario’s `redis.version`")
+        .then_some("this server’s version does not have that `IFEQ`; use a Lua script, or Redis 8.4, which is `redis-8.4` in a scenario’s `redis.version`")
 }
 
 fn op(mut instruction: Instruction, s: &mut Scanner<'_>, names: &mut LocalNames) -> Parsed<OwnOp> {
