@@ -45,8 +45,9 @@ const KINDS: &[(&str, &str)] = &[
     ("extend", "The lock service accepts a renewal."),
     (
         "shift",
-        "A change of a server's clock moves the time at which a lease or key expires. Nothing \
-         expires while that clock is frozen.",
+        "A lease of the lease service or a Redis key now expires at another time, because a \
+         server's clock has changed or other Redlock nodes make up the quorum. Nothing expires \
+         while the clock is frozen.",
     ),
     ("refuse", "The lock service or the client's library refuses a request."),
     ("queue", "The lock service adds a client to its queue."),
