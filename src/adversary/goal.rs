@@ -344,7 +344,7 @@ pub(crate) struct Referee {
     pub acquisitions: u32,
     /// The run has reached the simulator's limit of events or of instructions.
     pub has_met_limit: bool,
-    /// That limit leaves the run without a result. For a goal that asks about limits, a program
+    /// A limit leaves the run without a result. For a goal that asks about limits, a program
     /// that uses up its instructions is a result.
     pub is_cut_short: bool,
     /// An arithmetic error has ended the run.
@@ -360,12 +360,12 @@ impl Referee {
 
     pub fn hear(&mut self, event: &Event<Testimony>) {
         match event.what {
-            What::Limit(limit @ (Limit::Events | Limit::Budget)) => {
+            What::Limit(Limit::Arithmetic { .. }) => self.has_failed = true,
+            What::Limit(limit) => {
                 let is_asked = self.counters.iter().any(|counter| counter.0 == "limit");
-                self.has_met_limit = true;
+                self.has_met_limit = matches!(limit, Limit::Events | Limit::Budget);
                 self.is_cut_short = limit == Limit::Events || !is_asked;
             }
-            What::Limit(Limit::Arithmetic { .. }) => self.has_failed = true,
             What::End(0) => _ = self.ends.insert(event.node, event.at),
             What::Note(Testimony::Believe(..)) => self.acquisitions += 1,
             _ => {}

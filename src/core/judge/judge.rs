@@ -77,6 +77,7 @@ impl Judge {
             What::Limit(Limit::Arithmetic { .. }) => {
                 _ = self.out.arithmetic_error.get_or_insert(id)
             }
+            What::Limit(_) => self.out.is_cut_off = true,
             What::Halt(..) => {
                 self.paused.entry(event.node).or_insert(at);
             }

@@ -285,6 +285,8 @@ pub struct Judgement {
     pub questions: Vec<Question>,
     /// The first division by zero or overflow in a program or its SQL.
     pub arithmetic_error: Option<EventId>,
+    /// A limit of the simulator, other than the time limit, has ended the run.
+    pub(crate) is_cut_off: bool,
     /// The clients that count as stalled if they do better in the run without faults.
     pub(crate) suspects: Vec<(ProcId, Stall)>,
     /// The clients that have had an effect lately.

@@ -42,7 +42,7 @@ impl SearchGoal {
             SearchGoal::Overlap => judgement.arithmetic_error.is_none(),
             SearchGoal::Stall => judgement.decides_progress(),
         };
-        !is_decided && !self.is_met_by(&judgement.verdict)
+        (judgement.is_cut_off || !is_decided) && !self.is_met_by(&judgement.verdict)
     }
 
     pub(super) fn outcome(self, judgement: &Judgement) -> PauseOutcome {

@@ -74,3 +74,22 @@ fn every_command_finds_harm_in_the_same_runs() {
     }
     assert!(replaying() || harmful >= 8, "{harmful}");
 }
+
+#[test]
+fn no_search_passes_a_run_that_a_limit_has_cut_off() {
+    for endless in [r#""let z = 1""#, r#""read x""#] {
+        let scenario = format!(
+            r#"[scenario]
+system = "lease"
+cells = {{ x = 0 }}
+settings = {{ "link.delay" = "0s" }}
+clients.client-a.program = ["read x", "loop", {endless}, "end", "write x = 1"]
+"#
+        );
+        for faults in ["pause", "crash", "pause:clients"] {
+            let arguments = ["search", "-", "--faults", faults];
+            let said = lockscope(&arguments, scenario.as_bytes());
+            assert_eq!(said.code, Some(3), "{endless}, {faults}: {}{}", said.out, said.err);
+        }
+    }
+}
