@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
-import { page, running } from "./lib.mjs";
+import { hurried, page, running } from "./lib.mjs";
 import { address } from "./rest.mjs";
 import { main, openToday } from "./story.mjs";
 
@@ -46,6 +46,24 @@ test("the list leads back to the last attempt at a challenge, also after a look 
   await tab.getByRole("button", { name: "Show a solution" }).click();
   await reopen();
   assert.equal(await ttl.inputValue(), "3");
+}));
+
+test("a message that is held back stays so after a reload, and after a visit to the list", page(async ({ open }) => {
+  const tab = await openToday(open, "#/challenges");
+  const row = rows(tab).filter({ hasText: "The late write" });
+  await row.click();
+  await main(tab).getByText("Play this run").click();
+  await tab.getByRole("slider", { name: /position/i }).press("End");
+  await tab.getByRole("button", { name: /^A: write/ }).click();
+  await tab.getByRole("button", { name: /^Delay.*request/ }).click();
+  await address(tab);
+  await tab.reload();
+  await tab.getByRole("link", { name: "All challenges" }).waitFor();
+  for (const isAgain of [false, true]) {
+    if (isAgain) await tab.getByRole("link", { name: "All challenges" }).click().then(() => row.click());
+    await main(tab).click();
+    await hurried(tab, () => main(tab).getByText("Deliver the message").waitFor());
+  }
 }));
 
 test("each challenge opens the task that the list states, and a solution that was only shown earns no tick", page(async ({ open }) => {

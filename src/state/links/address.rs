@@ -81,15 +81,22 @@ impl Route {
         Route::Lesson { id: link.lesson, place }
     }
 
-    /// The fragment that leads to this state, with its `#`.
+    /// The fragment that leads to this state, with its `#`. Open-ended faults end at the playhead.
     pub fn of(state: &State) -> String {
+        match state.edits_so_far() {
+            Some((edits, run)) => Route::with_edits(state, &edits, run.hash()),
+            None => Route::to_carry_on(state),
+        }
+    }
+
+    /// The same for the learner's own return. A fault that has just begun stays open-ended.
+    pub fn to_carry_on(state: &State) -> String {
+        Route::with_edits(state, state.edits(), state.show().hash())
+    }
+
+    fn with_edits(state: &State, edits: &[String], hash: u64) -> String {
         let head = state.head();
         let time = (head != state.show().head(head.event)).then_some(head.at);
-        let so_far = state.edits_so_far();
-        let (edits, hash) = match &so_far {
-            Some((edits, run)) => (&edits[..], run.hash()),
-            None => (state.edits(), state.show().hash()),
-        };
         Link { time, ..link(state, edits, head.event) }
             .write(&nodes(state.lesson(), state.variant()), hash)
     }

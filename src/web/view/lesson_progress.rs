@@ -32,7 +32,11 @@ fn use_attempt(state: &Shared<State>) {
         let is_own = !is_first.replace(false) && is_recorded(&state) && !state.shows_solution();
         let is_direct = state.story.slide() == 0 && !state.is_homework();
         if let Some(level) = state.story.level().filter(|_| is_own && is_direct && !is_dragging) {
-            let route = if state.is_at_start_of_task() { String::new() } else { Route::of(&state) };
+            let route = if state.is_at_start_of_task() {
+                String::new()
+            } else {
+                Route::to_carry_on(&state)
+            };
             let query = route.split_once('?').unwrap_or_default().1;
             progress::note_place(&progress::exercise(&state.lesson().id, level), query);
         }

@@ -39,7 +39,7 @@ pub fn use_address(state: &Shared<State>) {
             && playing.playback().playing
             && !playing.shows_slide()
         {
-            write_address(&playing);
+            browser::replace_route_later(move || Route::to_carry_on(&playing));
         }
     });
     use_effect_with(strings::page_title(&state.lesson().title), |title| {
