@@ -6,7 +6,7 @@ import { accessible } from "./axe.mjs";
 import { PHONE } from "./lesson_page.mjs";
 import { below, page, shot } from "./lib.mjs";
 import { STORIES, WINDOW, boxes, button, chooseScenario, fix, hasFocus, live, loseMoney, mainButton, openLive, playTo, playground, says } from "./playground.mjs";
-import { framesRequested } from "./rest.mjs";
+import { address, framesRequested } from "./rest.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
@@ -302,4 +302,11 @@ test("Step and Back go call by call, and the badges follow", page(async ({ open 
   await says(tab, /The notification is not the lock|A sent its release/);
   const fonts = await tab.evaluate(async () => [...await document.fonts.ready].filter((font) => font.status === "loaded").map((font) => font.family));
   assert.deepEqual(new Set(fonts), new Set(["Inter", "JetBrains Mono"]));
+}));
+
+test("the way from the stories to the course leaves the course's address", page(async ({ open }) => {
+  const tab = await openLive(open, WINDOW, "#/play?edition=7&run=redlock&part=compare");
+  await mainButton(tab).getByText("Next: the course").click();
+  await tab.getByRole("heading", { level: 1, name: "Course" }).waitFor();
+  assert.match(await address(tab), /#\/lessons$/);
 }));

@@ -228,8 +228,9 @@ fn use_address(play: &Play, tabs: &Tabs, is_in_sight: bool) {
     let (last, links) = (use_mut_ref(|| None::<(Play, u32)>), tabs.links_opened);
     use_effect_with((run, state.head().at.0 / grain, is_in_sight), move |_| {
         let (route, before) = (site::route(), last.replace(Some((play.clone(), links))));
+        let is_here = matches!(&*route, "" | "#/") || route == COURSE && is_in_sight;
         // In a frame, such an address would show the stage alone after a reload.
-        let is_home = matches!(&*route, "" | "#/" | COURSE) && is_own && !browser::is_framed();
+        let is_home = is_here && is_own && !browser::is_framed();
         // A link that did not fit stays, beside the words that say so.
         if !(is_home || route.starts_with(ROUTE)) || !play.state.page.link_notes().is_empty() {
             return;
