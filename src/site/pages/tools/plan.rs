@@ -126,7 +126,7 @@ impl Plan {
             Some(step(
                 "questions",
                 "Answer the questions",
-                "Aloud, with a checklist",
+                "Aloud, or in the short round",
                 3 * questions,
                 &spoken,
             )),
