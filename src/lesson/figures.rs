@@ -113,8 +113,8 @@ pub const FIGURES: &[Figure] = &[
     metric("attempts", "Acquire requests sent, including retries."),
     metric(
         "failed_attempts",
-        "Acquire requests that were refused, missed a quorum, or were open when their acquire \
-         ended in `timeout` or `closed`. Unanswered ones that the library retries do not count.",
+        "Acquire requests that were refused, found the lock held, were not answered in time, or \
+         missed a quorum.",
     ),
     metric("wait_us_p50", "The median wait for a granted lock, a row or a pooled session."),
     metric("wait_us_p95", "The 95th percentile of the waits, by nearest rank."),

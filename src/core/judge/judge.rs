@@ -244,8 +244,8 @@ pub struct Judge {
     waits: Vec<u64>,
     /// The id of the last event processed.
     heard: u32,
-    /// Whether the service refused the last try of an acquire.
-    refused: Table<(LockId, ProcId), bool>,
+    /// Whether the outcome of a client's latest try at a lock has been counted.
+    try_counted: Table<(LockId, ProcId), bool>,
     trips: Table<ProcId, u64>,
     released: Table<(LockId, ProcId), bool>,
     dead: Set<ProcId>,
@@ -424,8 +424,12 @@ impl Judge {
                 self.tries_again(lock, client, request.from);
                 self.stop_acting(id, request.from, client, Some(lock));
                 self.grants.forget(request.from, client, lock);
+                // A library that tries again has given up the last try, answered or not.
+                if !first && self.requests.contains_key(&(lock, client, ask)) {
+                    self.failed(lock, client);
+                }
                 self.out.metrics.attempts += 1;
-                self.refused.insert((lock, client), false);
+                self.try_counted.insert((lock, client), false);
                 self.released.insert((lock, client), false);
                 let trips = self.trips.entry(client).or_default();
                 *trips = if first { 1 } else { *trips + 1 };
@@ -450,10 +454,10 @@ impl Judge {
         }
     }
 
-    /// Counts a failed acquire attempt.
+    /// Counts a client's latest try as failed, unless it is counted already.
     fn failed(&mut self, lock: LockId, client: ProcId) {
-        self.refused.insert((lock, client), true);
-        self.out.metrics.failed_attempts += 1;
+        let counted = self.try_counted.insert((lock, client), true) == Some(true);
+        self.out.metrics.failed_attempts += u64::from(!counted);
     }
 
     fn answer(&mut self, at: Micros, client: ProcId, lock: LockId, ask: Ask, outcome: Outcome) {
@@ -486,13 +490,11 @@ impl Judge {
                 self.progress.failed(client, lock, request.from);
                 self.disturbed.insert(client);
                 self.will_retry(lock, client, (request.from, at));
-            }
-            // A try that was refused is counted already.
-            let refused = self.refused.get(&(lock, client)).copied().unwrap_or(false);
-            if failed && outcome.unknown() && !refused {
-                self.out.metrics.failed_attempts += 1;
-            }
-            if outcome == Outcome::Ok {
+                self.failed(lock, client);
+            } else {
+                // A refusal since this try was sent belongs to an earlier one that arrived late.
+                let counted = self.try_counted.insert((lock, client), true) == Some(true);
+                self.out.metrics.failed_attempts -= u64::from(counted);
                 self.attempt_succeeds(client, lock, request.from);
                 let retry = self.retries.remove(&(lock, client));
                 self.waits.push(at.since(retry.map_or(request.from, |retry| retry.since)).0);

@@ -83,9 +83,9 @@ fn a_late_release_within_the_shortest_hold_is_refused_as_a_release() {
 }
 
 #[test]
-fn an_unanswered_request_is_a_failed_attempt_only_if_the_acquire_ends_with_it() {
+fn an_unanswered_request_is_a_failed_attempt() {
     for (acquire, counts) in [
-        ("acquire", "attempts == 2; failed_attempts == 0"),
+        ("acquire", "attempts == 2; failed_attempts == 1"),
         ("acquire within 1s", "attempts == 1; failed_attempts == 1"),
     ] {
         let case = Case::new(&[("x", 0)]).client("client-a", "0s", acquire).system("redis");

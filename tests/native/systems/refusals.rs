@@ -6,7 +6,7 @@ use lockscope_core::run::{NodeKind, Run, event};
 use lockscope_core::sim::{Event, EventId, Micros, Outcome};
 use lockscope_narrate::{headline, log, waits, why_text};
 
-use crate::support::{Case, when};
+use crate::support::{Case, Draws, seeds, when};
 
 const SYSTEMS: [&str; 4] = ["lease", "redis", "redlock", "zookeeper"];
 
@@ -159,6 +159,43 @@ fn a_withdrawal_leaves_a_lease_that_the_client_already_holds() {
     again("acquire; sleep 1s")
         .task("holder", "other", "sleep 200ms; acquire")
         .expect("expire holder before grant next");
+}
+
+#[test]
+fn a_withdrawal_leaves_a_lease_that_a_careless_renewal_has_recreated() {
+    on("lease")
+        .set("lease.ttl", "5s")
+        .set("renew.rule", "careless")
+        .client("holder", "0s", "acquire; sleep 6s; renew; acquire within 1s; work 2s; release")
+        .client("next", "6500ms", "acquire")
+        .edits("delay lock-service>holder#3 by 2s")
+        .expect("release holder before grant next; overlap_us == 0");
+}
+
+#[test]
+fn every_try_of_an_acquire_that_has_ended_is_a_success_or_counts_as_failed_once() {
+    for seed in seeds(200) {
+        let mut draws = Draws::new(seed);
+        let program = "acquire within 20s; work 1s; release; acquire within 3s; release";
+        let others = ["etcd", "postgres", "dynamodb", "kubernetes"];
+        let mut case = on(draws.pick(&[SYSTEMS, others].concat())).client("a", "0s", program);
+        case = case.client("b", "300ms", program);
+        let calm = case.run();
+        for _ in 0..=draws.up_to(4) {
+            let messages = &calm.record.messages;
+            let message = &messages[draws.up_to(messages.len() as u64 - 1) as usize];
+            let [from, to] = [message.from, message.to].map(|node| &calm.names().node(node).id);
+            let (nth, ms) = (1 + draws.up_to(3), draws.up_to(6_000));
+            case = case.edits(&format!("delay {from}>{to}#{nth} by {ms}ms"));
+        }
+        let run = case.run();
+        let notes = run.record.events.iter().filter_map(Event::note);
+        let successes =
+            notes.filter(|note| matches!(note, Testimony::Answer(_, Ask::Acquire, Outcome::Ok)));
+        let successes = successes.count() as u64;
+        let metrics = &run.judgement.metrics;
+        assert_eq!(metrics.attempts, successes + metrics.failed_attempts, "{:?}", case.edits);
+    }
 }
 
 #[test]

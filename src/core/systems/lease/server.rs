@@ -46,7 +46,7 @@ impl Server {
             // The reply tells the client which grant it holds.
             let lessee = &mut self.state(lock).holders[index];
             let (grant, token) = (lessee.grant, lessee.token);
-            (lessee.known_as, lessee.asked) = (Some(grant), request);
+            lessee.asked = request;
             return Reply::Granted { grant, token, ttl: self.ttl, waited: false };
         }
         let now = cx.clock(self.clock);
@@ -165,7 +165,8 @@ impl Server {
     ) {
         let state = self.state(lock);
         state.waiting.retain(|w| (w.owner, w.request) != (owner, asked));
-        let granted = |h: &Lessee| (h.owner, h.asked) == (owner, asked) && Some(h.grant) != keeps;
+        let kept = |h: &Lessee| keeps.is_some() && h.is(owner, keeps);
+        let granted = |h: &Lessee| (h.owner, h.asked) == (owner, asked) && !kept(h);
         if let Some(index) = state.holders.iter().position(granted) {
             self.free(cx, lock, index, TruthEnd::Released);
         }

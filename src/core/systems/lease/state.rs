@@ -12,8 +12,8 @@ pub(super) struct Lessee {
     pub(super) owner: Owner,
     pub(super) mode: Mode,
     pub(super) grant: Grant,
-    /// The grant that the client knows. If a renewal created the lease, this is an older grant or
-    /// `None`.
+    /// The grant that the client knew at first. If a renewal created the lease, this is an older
+    /// grant or `None`, and the client learns `grant` only if a re-entrant acquire is answered.
     pub(super) known_as: Option<Grant>,
     /// The number of the acquire request, or 0 if there was none.
     pub(super) asked: u64,
@@ -86,7 +86,7 @@ impl Lessee {
 
     /// Whether this lease belongs to `owner`, who knows it as `grant`.
     pub(super) fn is(&self, owner: Owner, grant: Option<Grant>) -> bool {
-        (self.owner, self.known_as) == (owner, grant)
+        self.owner == owner && (self.known_as == grant || Some(self.grant) == grant)
     }
 }
 
