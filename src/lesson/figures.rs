@@ -92,7 +92,10 @@ pub const FIGURES: &[Figure] = &[
         "Locks that expired while the holder was alive and had not sent its release.",
     ),
     verdict("foreign_release", "Locks that another client's request removed."),
-    verdict("silent_reacquire", "Locks that a client got unasked, or by a `SET` without `NX`."),
+    verdict(
+        "silent_reacquire",
+        "Locks that a client got unasked, or by a `SET` without `NX` outside a script.",
+    ),
     verdict(
         "loss_unreported",
         "Locks that a client lost while it thought it held them. It found out only after it had \

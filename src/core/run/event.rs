@@ -18,7 +18,7 @@ const KINDS: &[(&str, &str)] = &[
     ("enter", "A ZooKeeper client sends an `acquire` that had to wait for its connection."),
     ("list", "A client lists the queue of a lock."),
     ("watch", "A client sets a watch on the entry ahead of it, or on the whole queue."),
-    ("find", "A client checks whether it already has an entry in the queue."),
+    ("find", "A client checks whether it has an entry in the queue."),
     ("session", "A client's library reports the state of its session."),
     ("read", "A client sends a read."),
     ("write", "A client sends a write."),

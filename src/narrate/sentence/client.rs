@@ -16,7 +16,7 @@ impl Narrator<'_> {
         match ask {
             Ask::Watch => format!("{me} asks to watch the entry ahead of it in the queue."),
             Ask::WatchAll => format!("{me} asks to watch the whole queue."),
-            Ask::Find => format!("{me} checks whether it is already in the queue for {lock}."),
+            Ask::Find => format!("{me} checks whether it is in the queue for {lock}."),
             _ if !first => format!("{me} retries its {}.", request(ask, &lock)),
             Ask::Acquire => format!("{me} asks for {lock}."),
             Ask::Renew => format!("{me} asks to renew {lock}."),
