@@ -490,8 +490,11 @@ impl Judge {
                 self.progress.failed(client, lock, request.from);
                 self.disturbed.insert(client);
                 self.will_retry(lock, client, (request.from, at));
+            }
+            // A refusal is counted where it is decided, and leaving a queue is no failure.
+            if outcome.unknown() {
                 self.failed(lock, client);
-            } else {
+            } else if !failed {
                 // A refusal since this try was sent belongs to an earlier one that arrived late.
                 let counted = self.try_counted.insert((lock, client), true) == Some(true);
                 self.out.metrics.failed_attempts -= u64::from(counted);
