@@ -27,10 +27,18 @@ async function held(t, files) {
 
 const words = (tab) => playground(tab).locator(".caption, .main-button").allInnerTexts();
 
+/** Runs in the page before its scripts. On a busy machine, a test holds the module back so long that the warning would move the page. */
+function neverWarnOfAStall() {
+  const later = setTimeout;
+  globalThis.setTimeout = (act, ms, ...rest) => later(ms >= 15_000 ? () => {} : act, ms, ...rest);
+}
+
 test("the program carries on from the still that is showing, and nothing moves", { concurrency: true }, async (t) => {
   await Promise.all(sample([...STOPS.entries()], 3, 1).map(([presses, stop]) => t.test(stop, page(async ({ open, t: own }) => {
     const { url, release } = await held(own, MAIN_MODULE);
-    const tab = await open("", { url, ignoring, ...(presses % 2 ? PHONE : WINDOW) });
+    const tab = await open("favicon.svg", { url, ignoring, started: false, ...(presses % 2 ? PHONE : WINDOW) });
+    await tab.addInitScript(neverWarnOfAStall);
+    await tab.goto(url);
     await mainButton(tab).focus();
     for (let press = 0; press < presses; press += 1) await tab.keyboard.press("Enter");
     await says(tab, stop);
