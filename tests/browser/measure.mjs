@@ -636,21 +636,19 @@ const parts = {
     site.close();
   },
   async grading() {
-    const [site, all] = [await compressingHost(DIST), problemFiles()];
-    for (let first = 0; first < amount(all.length, 1); first += 3) {
-      const problems = cases(all.slice(first, first + 3));
-      const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
-      await tab.goto(`${site.url}lessons/homework.html#view=set`);
-      for (const index of problems.keys()) await tab.locator(".homework-offer").getByRole("checkbox").nth(first + index).check();
-      const files = classOf(amount(30, 2), await tab.getByLabel("Link for your students").inputValue(), problems);
-      await tab.getByRole("link", { name: "Grade this assignment" }).click();
-      const start = Date.now();
-      await tab.getByLabel("Choose files").setInputFiles(files);
-      await tab.getByRole("button", { name: "Download CSV" }).waitFor({ timeout: 3_600_000 });
-      const [seconds, passed] = [(Date.now() - start) / 1000, await tab.getByRole("link", { name: "passed" }).count()];
-      console.log(`${files.length} files of ${problems.map(({ id }) => id).join(", ")}: ${seconds.toFixed(0)} s, ${passed} answers passed`);
-      await tab.close();
-    }
+    const site = await compressingHost(DIST);
+    const problems = cases(problemFiles().slice(0, 3));
+    const tab = await browser.newPage({ ...wide, serviceWorkers: "block" });
+    await tab.goto(`${site.url}lessons/homework.html#view=set`);
+    for (const index of problems.keys()) await tab.locator(".homework-offer").getByRole("checkbox").nth(index).check();
+    const files = classOf(amount(30, 2), await tab.getByLabel("Link for your students").inputValue(), problems);
+    await tab.getByRole("link", { name: "Grade this assignment" }).click();
+    const start = Date.now();
+    await tab.getByLabel("Choose files").setInputFiles(files);
+    await tab.getByRole("button", { name: "Download CSV" }).waitFor({ timeout: 3_600_000 });
+    const [seconds, passed] = [(Date.now() - start) / 1000, await tab.getByRole("link", { name: "passed" }).count()];
+    console.log(`${files.length} files of ${problems.map(({ id }) => id).join(", ")}: ${seconds.toFixed(0)} s, ${passed} answers passed`);
+    await tab.close();
     site.close();
   },
   async sweep() {
