@@ -50,7 +50,7 @@ class Learner {
   }
 
   enter(lesson) {
-    if (lesson !== LESSONS.at(-1)) this.last = lesson;
+    if (lesson !== LESSONS.at(-1) && !this.done.has(lesson)) this.last = lesson;
   }
 
   async read() {
