@@ -116,8 +116,8 @@ pub const FIGURES: &[Figure] = &[
     metric("attempts", "Acquire requests sent, including retries."),
     metric(
         "failed_attempts",
-        "Acquire requests that were refused, found the lock held, were not answered in time, or \
-         missed a quorum.",
+        "Acquire requests that were refused, got no answer in time or missed a quorum, and polls \
+         that found the lock held.",
     ),
     metric("wait_us_p50", "The median wait for a granted lock, a row or a pooled session."),
     metric("wait_us_p95", "The 95th percentile of the waits, by nearest rank."),

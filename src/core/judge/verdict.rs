@@ -76,7 +76,7 @@ pub struct Verdict {
 pub struct Metrics {
     /// Acquire requests sent, retries included.
     pub attempts: u64,
-    /// Acquire requests that were refused, found the lock held, got no answer, or missed a quorum.
+    /// Acquire requests that were refused, got no answer or missed a quorum, and failed polls.
     pub failed_attempts: u64,
     /// Median wait from the first send of an acquire to its grant (nearest rank).
     pub wait_us_p50: Option<u64>,
