@@ -92,6 +92,12 @@ impl Judge {
                     *task = Default::default();
                 }
             }
+            What::Handle(task) => self.spawned(event.node, *task as u16),
+            What::End(task @ 1..) => {
+                if let Some(task) = self.tasks.0.get_mut(&(event.node, *task as u16)) {
+                    task.is_unfinished = false;
+                }
+            }
             What::End(0) => {
                 self.exits.insert(event.node, at);
                 self.dead.insert(event.node);
@@ -554,8 +560,7 @@ impl Judge {
         }
         // A row stays with its worker between sections. A message's section tells for itself.
         for task in self.tasks.of_client(client) {
-            task.has_failed |=
-                matches!(task.taken, Some((Work { subject: Subject::Row(_), .. }, _)));
+            task.has_failed |= matches!(task.taken, Some(Work { subject: Subject::Row(_), .. }));
         }
         self.stop_acting(id, at, client, None);
         self.resumed(client, at);
@@ -623,6 +628,9 @@ pub struct Setup {
     pub(crate) declarers: Vec<ProcId>,
     /// The clients with only one task. While such a client sleeps, it waits for nothing else.
     pub(crate) single_task: Vec<ProcId>,
+    /// The spawned tasks of each client that write or name a job. Each has the task that spawns it,
+    /// and whether that one does neither.
+    pub(crate) workers: Table<(ProcId, u16), (u16, bool)>,
     pub(crate) hears: Option<Hearing>,
 }
 

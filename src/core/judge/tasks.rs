@@ -18,8 +18,12 @@ pub(super) struct AtHand {
 #[derive(Clone, Default, Debug)]
 pub(super) struct TaskState {
     pub at_hand: Option<AtHand>,
-    /// The queued work that the task has taken, and the event that handed it over.
-    pub taken: Option<(Work, EventId)>,
+    /// The queued work that the task has taken.
+    pub taken: Option<Work>,
+    /// The message that the task's writes are for, and the event that delivered it.
+    pub delivery: Option<(Work, EventId)>,
+    /// The task was spawned to do the queued work, and has not reached its end.
+    pub is_unfinished: bool,
     /// The earlier messages that the task has polled and done nothing with so far.
     pub batch: Vec<Work>,
     /// The work that the task named last.
@@ -56,9 +60,11 @@ impl TaskState {
 
     /// Ends the attempts at the named work and at the queued work.
     pub fn conclude_all(&mut self, ledger: &mut Ledger) {
+        self.has_failed |= std::mem::take(&mut self.is_unfinished);
         self.conclude_job(ledger);
+        self.delivery = None;
         let taken = self.taken.take();
-        self.conclude(taken.map(|taken| taken.0), ledger);
+        self.conclude(taken, ledger);
         for message in std::mem::take(&mut self.batch) {
             self.conclude(Some(message), ledger);
         }

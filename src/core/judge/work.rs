@@ -116,6 +116,8 @@ pub(super) struct Tally {
     pub queued: Micros,
     /// The grant under which a message was delivered last. It does not come again while that lasts.
     pub delivered_under: Option<Grant>,
+    /// The task that polled the message has left it to a task that it spawned.
+    pub is_handed_on: bool,
     /// A write for it has failed, and no attempt has had an effect.
     pub lacks_write: bool,
 }

@@ -1,5 +1,8 @@
 //! Tests of the verdict on messages: lost, doubled, and safely repeated.
 
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
+
 use crate::support::Case;
 
 const ADDS: &str = "read total; write total = total + m";
@@ -94,4 +97,44 @@ fn a_failed_message_is_missed_once_its_consumer_waits_beyond_it() {
     case(goes_on).edits(&restarts).expect("missed_work == 0");
     let retries = "again:; write total = m; if ok goto next; sleep 20s; goto again; next:; commit";
     case(retries).edits(fails).expect("missed_work == 0");
+}
+
+/// The total is the oracle: the two messages add up to 11, and no other count of them does.
+#[test]
+fn a_spawned_worker_gets_the_verdict_that_its_total_calls_for() {
+    let crashes = (0..12)
+        .map(|step| format!("at {}ms kill consumer; at 9s restart consumer", 1170 + 400 * step));
+    let others = ["at 0s kill resource; at 2s restart resource", "at 0s pause producer for 1ms"];
+    let faults = Vec::from_iter(crashes.chain(others.map(String::from)));
+    let mut verdicts = BTreeSet::new();
+    for start in ["", "work 1s;", "job pay;", "job pay; work 1s;", "work 3s;"] {
+        let worker =
+            format!("spawn; {start} read total; if not ok stop; write total = total + m; end");
+        for rest in ["commit; sleep 2s", "sleep 2s; commit"] {
+            for edits in &faults {
+                let case = queue("produce 10; produce 1", &format!("{worker}; {rest}"));
+                let case = case.edits(edits);
+                let [_seen, total] = case.run().judgement.values[..2] else { unreachable!() };
+                let verdict = match total.cmp(&11) {
+                    Ordering::Less => "Missed work",
+                    Ordering::Equal => "Safe",
+                    Ordering::Greater => "Duplicate work",
+                };
+                case.expect(&format!("verdict {verdict}"));
+                verdicts.insert(verdict);
+            }
+        }
+    }
+    assert_eq!(verdicts.len(), 3);
+}
+
+#[test]
+fn a_spawned_worker_owes_nothing_without_a_message_or_while_it_works() {
+    let handling = "spawn; job pay; work 15s; write total = m; end; commit";
+    queue("sleep 1s", handling).expect("verdict Safe");
+    queue("produce 1", handling).until("12s").expect("missed_work == 0");
+    queue("produce 1", handling)
+        .until("12s")
+        .edits("at 9s kill consumer")
+        .expect("missed_work == 1");
 }

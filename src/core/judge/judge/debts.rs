@@ -14,6 +14,8 @@ impl Judge {
             self.out.findings.push(Finding::Duplicate { event: copy, job, subject });
         }
         for (key, task) in self.tasks.0.iter_mut() {
+            // A living client's task is still on its way.
+            task.is_unfinished &= self.dead.contains(&key.0);
             task.conclude_all(&mut self.ledger);
             if self.exits.contains_key(&key.0) {
                 self.out.unmade.extend(task.unmade.map(|event| (key.0, event)));

@@ -48,7 +48,7 @@ impl Judge {
         self.sections.sent(section, number, places[0], places[1]);
         let task = self.tasks.of(section);
         task.has_just_named = false;
-        self.sections.state(section).serves = [task.named, task.taken.map(|taken| taken.0)];
+        self.sections.state(section).serves = [task.named, task.taken];
     }
 
     /// A client sends a write to a table or a queue.
@@ -77,8 +77,8 @@ impl Judge {
     /// A consumer without a name for its work repeats it if a further delivery of the message writes
     /// another value to the same cell. Writing the same value again is how a repeat is made safe.
     pub(super) fn handles_message(&mut self, id: EventId, section: Section, write: (CellId, i64)) {
-        let Some((message, delivery)) = self.tasks.of(section).taken else { return };
-        if !message.is_message() || self.setup.namers.contains(&section.client) {
+        let Some((message, delivery)) = self.tasks.of(section).delivery else { return };
+        if self.setup.namers.contains(&section.client) {
             return;
         }
         let first = *self.queue.effects.entry((message, write.0)).or_insert((delivery, write.1));
@@ -114,7 +114,7 @@ impl Judge {
         let state = self.sections.state(section);
         let named = state.performs;
         let is_first = named.is_some() && !std::mem::replace(&mut state.did_job, true);
-        let taken = state.serves[1].or(self.tasks.of(section).taken.map(|taken| taken.0));
+        let taken = state.serves[1].or(self.tasks.of(section).taken);
         if let Some(work) = named.filter(|_| is_first) {
             self.ledger.entry(work).or_default().performers.push(section);
         }
@@ -140,7 +140,7 @@ impl Judge {
     pub(super) fn declined(&mut self, section: Section) {
         let task = self.tasks.of(section);
         task.succeed();
-        let message = task.taken.map(|taken| taken.0).filter(|work| work.is_message());
+        let message = task.taken.filter(|work| work.is_message());
         if let Some(tally) = message.and_then(|message| self.ledger.get_mut(&message)) {
             (tally.is_excused, tally.lacks_write) = (true, false);
         }

@@ -1,7 +1,8 @@
-//! Finds the section that performs a job, where that is not the one that named it.
+//! Finds the section that performs some work, where that is not the one that named or took it.
 
 use super::Judge;
 use crate::judge::ids::Section;
+use crate::sim::ProcId;
 
 impl Judge {
     /// A job that is named just before a section begins belongs to that section.
@@ -11,6 +12,24 @@ impl Judge {
         task.section = Some(section);
         let state = self.sections.state(section);
         (state.performs, state.serves[0]) = (named, named);
+    }
+
+    /// A spawned task works on the message or row of the task that spawns it. If only the spawned
+    /// task writes, it also answers for that work.
+    pub(super) fn spawned(&mut self, client: ProcId, task: u16) {
+        let Some(&(by, takes_over)) = self.setup.workers.get(&(client, task)) else { return };
+        let parent = self.tasks.0.entry((client, by)).or_default();
+        let (Some(at_hand), delivery) = (parent.at_hand, parent.delivery) else { return };
+        let taken = parent.taken.take_if(|_| takes_over);
+        let batch = if takes_over { std::mem::take(&mut parent.batch) } else { Vec::new() };
+        let child = self.tasks.0.entry((client, task)).or_default();
+        if let Some(work) = taken {
+            child.conclude_all(&mut self.ledger);
+            child.succeed();
+            (child.taken, child.batch, child.is_unfinished) = (taken, batch, true);
+            self.ledger.entry(work).or_default().is_handed_on = true;
+        }
+        (child.at_hand, child.delivery) = (Some(at_hand), delivery);
     }
 
     /// A call of this section has failed, or has got no answer.

@@ -194,7 +194,9 @@ impl Judge {
         for (client, &(section, message, since)) in &self.queue.handlers {
             let state = self.sections.state(section);
             let is_open = state.closed.is_none() && !state.has_applied() && !state.did_job;
-            let waits = self.ledger.get(&message).is_some_and(|tally| !tally.is_passed);
+            let waits = (self.ledger.get(&message)).is_some_and(|tally| {
+                !tally.is_passed && (!tally.is_handed_on || tally.is_undone())
+            });
             let is_long = end.since(since) >= self.patience_with(*client);
             if is_open && waits && is_long && !self.progress.is_busy(*client, end) {
                 stalled.insert(*client, Stall::Outage);

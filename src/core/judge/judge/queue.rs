@@ -68,22 +68,23 @@ impl Judge {
         self.sections.state(section).uses_rows = true;
         let tally = self.ledger.entry(message).or_default();
         tally.begin(section.client);
+        tally.is_handed_on = false;
         let belief = self.beliefs.get(&(partition, section.client));
         let is_last_copy = tally.place == Some((partition, offset));
         tally.delivered_under = belief.filter(|_| is_last_copy).map(|belief| belief.grant);
         let task = self.tasks.of(section);
-        let is_untouched = |earlier: &mut (Work, EventId)| {
-            self.ledger.get(&earlier.0).is_some_and(|tally| tally.is_undone() && !tally.is_passed)
+        let is_untouched = |earlier: &mut Work| {
+            self.ledger.get(earlier).is_some_and(|tally| tally.is_undone() && !tally.is_passed)
         };
         match task
             .taken
             .take_if(|earlier| !task.has_failed && task.unmade.is_none() && is_untouched(earlier))
         {
-            Some((earlier, _)) => task.batch.push(earlier),
+            Some(earlier) => task.batch.push(earlier),
             None => task.conclude_all(&mut self.ledger),
         }
         task.succeed();
-        task.taken = Some((message, heard.id));
+        (task.taken, task.delivery) = (Some(message), Some((message, heard.id)));
         task.at_hand = Some(AtHand { subject: message.subject, only_in: None, is_picked: true });
     }
 
@@ -97,7 +98,7 @@ impl Judge {
         }
         let Some(&(section, message, _)) = self.queue.handlers.get(&client) else { return };
         let tally = self.ledger.entry(message).or_default();
-        if tally.is_passed && tally.is_undone() {
+        if tally.is_passed && tally.is_undone() && !tally.is_handed_on {
             let state = self.sections.reopen(section);
             (state.is_acknowledged, state.serves[1]) = (true, Some(message));
             self.settle(heard.id, section);

@@ -43,7 +43,7 @@ impl Judge {
             Report::Changes(change, transaction) => {
                 let RowWrite { query, inserts, .. } = &*change.write;
                 if query.returned != 0 && !inserts && !self.is_lock_table(query.table) {
-                    self.pick(heard.id, query, Some(change.id));
+                    self.pick(query, Some(change.id));
                 }
                 match transaction {
                     Some(conn) => self.tables.uncommitted.push((*conn, heard.id, change.clone())),
@@ -105,7 +105,7 @@ impl Judge {
         self.sections.state(query.section).uses_rows = true;
         self.tables.reads.read(query, row);
         self.tables.transactions.read(id, query, row);
-        self.pick(id, query, row.map(|row| row[0]));
+        self.pick(query, row.map(|row| row[0]));
         let task = self.tasks.of(query.section);
         (task.has_failed, task.has_just_named) = (false, false);
         if let Some(row) = row {
@@ -123,7 +123,7 @@ impl Judge {
     }
 
     /// Makes a returned row the task's subject. A row whose key the task asked for comes first.
-    fn pick(&mut self, id: EventId, query: &RowQuery, key: Option<i64>) {
+    fn pick(&mut self, query: &RowQuery, key: Option<i64>) {
         let (section, is_picked) = (query.section, query.returned & 1 == 1);
         let subject = key.map(|id| Subject::Row(RowId { table: query.table, id }));
         let task = self.tasks.of(section);
@@ -141,12 +141,12 @@ impl Judge {
         task.at_hand = subject.map(|subject| AtHand { subject, only_in, is_picked });
         let Some(feed) = feed.filter(|_| is_picked) else { return };
         let work = subject.map(|subject| Work { job: feed.job, subject });
-        if work.is_some() && work == task.taken.map(|taken| taken.0) {
+        if work.is_some() && work == task.taken {
             return;
         }
         task.conclude_all(&mut self.ledger);
         task.succeed();
-        task.taken = work.map(|work| (work, id));
+        task.taken = work;
         match work {
             Some(work) => {
                 let tally = self.ledger.entry(work).or_default();
@@ -164,7 +164,7 @@ impl Judge {
     /// worker has taken it.
     fn queue_row(&mut self, id: RowId, row: Option<&[i64]>, by: Option<Section>) {
         let task = by.map(|section| self.tasks.of(section));
-        let own = task.map_or([None; 2], |task| [task.named, task.taken.map(|taken| taken.0)]);
+        let own = task.map_or([None; 2], |task| [task.named, task.taken]);
         for feed in self.setup.feeds.iter().filter(|feed| feed.table == id.table && feed.loops) {
             let work = Work { job: feed.job, subject: Subject::Row(id) };
             if !own.iter().flatten().any(|own| own.job == work.job) {
@@ -380,7 +380,7 @@ impl Judge {
         // A worker that fails to reserve its row leaves that row's work to another.
         let task = self.tasks.of(section);
         task.taken
-            .take_if(|taken| matches!(taken.0.subject, Subject::Row(row) if row.table == table));
+            .take_if(|taken| matches!(taken.subject, Subject::Row(row) if row.table == table));
         let state = self.sections.state(section);
         if state.writes.get(&write.attempt.number).is_some_and(|write| !write.is_applied) {
             state.writes.remove(&write.attempt.number);
@@ -399,7 +399,7 @@ impl Judge {
         let others = reservations.map(|reservation| reservation.section.client);
         self.progress.refuse(heard.at, section.client, others.collect());
         if write.query.returned != 0 && !write.inserts {
-            self.pick(heard.id, &write.query, None);
+            self.pick(&write.query, None);
         }
         self.lands(heard.id, section, write.msg);
     }

@@ -4,7 +4,7 @@ use super::conditions::Conditions;
 use super::constants::constant_subject;
 use super::programs::Programs;
 use crate::judge::{Ask, CellId, Duty, Feed, RowId, Setup, Targets, Work};
-use crate::sim::{Instr, Line, ProcId, Task, length_at};
+use crate::sim::{Instr, Line, ProcId, Task, Trigger, length_at};
 use crate::systems::{
     JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, cells_read_twice, declared_locks,
     is_avoidable, is_repeated_work, lock_tables, reachable, round_openers, target, unserved_locks,
@@ -20,6 +20,7 @@ pub(super) fn setup(
 ) -> Setup {
     let is_job = |instr: &Instr<Op>| matches!(instr, Instr::Call(Op::Job { .. }));
     let writes = |instr: &Instr<Op>| is_job(instr) || target(instr) != Targets::NONE;
+    let has_write = |task: &Task<Op>| task.lines.iter().any(|line| writes(&line.instr));
     let beyond_cells = |instr: &Instr<Op>| target(instr).without(Targets::CELLS) != Targets::NONE;
     let works = |instr: &Instr<Op>| {
         writes(instr) || matches!(instr, Instr::Work(_)) || ask(instr) == Some(Ask::Release)
@@ -63,7 +64,17 @@ pub(super) fn setup(
             setup
                 .read_twice
                 .extend(cells_read_twice(&task.lines).into_iter().map(|cell| (client, cell)));
-            add_jobs(&mut setup, client, &task.lines, tasks);
+            let parent = match task.trigger {
+                Trigger::Spawn { task: by, .. } => Some((by as u16, &tasks[by])),
+                _ => None,
+            };
+            if let Some((by, parent)) = parent.filter(|_| has_write(task)) {
+                setup.workers.insert((client, index), (by, !has_write(parent)));
+            }
+            // A job that is spawned for a message is owed only with that message.
+            if !parent.is_some_and(|(_, parent)| spawns_after_poll(&parent.lines, index)) {
+                add_jobs(&mut setup, client, &task.lines, tasks);
+            }
             add_loops(&mut setup, client, &task.lines);
             if !setup.namers.contains(&client) {
                 add_unnamed_feed(&mut setup, client, &task.lines);
@@ -75,6 +86,14 @@ pub(super) fn setup(
         setup.leaders.clear();
     }
     setup
+}
+
+fn spawns_after_poll(lines: &[Line<Op>], task: u16) -> bool {
+    let polls =
+        (0..lines.len()).filter(|pc| matches!(source(&lines[*pc].instr), Some(Source::Queue)));
+    let mut later =
+        polls.flat_map(|pc| reachable(lines, pc, Ways::All)).filter_map(|pc| lines.get(pc));
+    later.any(|line| matches!(line.instr, Instr::Spawn(which) if which == usize::from(task)))
 }
 
 /// Finds the jobs that a task reaches if its calls succeed, and where each gets its subjects.
