@@ -219,11 +219,15 @@ impl Narrator<'_> {
         }
     }
 
-    /// Whether the token in event `id` is a new value of the holder's key. Such a request also
-    /// renews the grant, which a request for a fencing token never does.
+    /// Whether the token in event `id` is a new value of the holder's key. Such a request is a `SET`
+    /// or renews the grant, unlike a request for a fencing token.
     fn is_new_value(&self, id: EventId, grant: Grant) -> bool {
-        let next = self.run.record.events.get(id.0 as usize + 1).and_then(|event| event.note());
+        let record = &self.run.record;
+        let next = record.events.get(id.0 as usize + 1).and_then(|event| event.note());
+        let mut requests =
+            record.event(id).causes.iter().filter_map(|cause| record.event(cause).message());
         matches!(next, Some(Testimony::Extend(of, ..)) if *of == grant)
+            || requests.any(|request| self.sends_own_set(record.sending(request)))
     }
 
     /// Describes the orderly end of a grant. A shared lock or a pooled session can have another holder.

@@ -5,7 +5,7 @@ use lockscope_core::run::Run;
 use lockscope_narrate::log;
 
 use crate::run::blocks::{alone, is_refused};
-use crate::support::{Case, counters};
+use crate::support::{Case, counters, sentences};
 
 /// Two clients with one program and their own `me`.
 pub fn tellers(program: &str) -> Case {
@@ -120,5 +120,15 @@ fn a_reply_of_0_is_no_refusal_for_a_count_or_a_ttl() {
     for lines in ["DECR n; INCR n", "SET lock 1 PX 400; TTL lock"] {
         let program = format!("{lines} as reply; if ok and reply == 0; write x = 1; end");
         alone(&program).system("redis").expect("x == 1");
+    }
+}
+
+#[test]
+fn a_value_that_the_holder_sets_is_not_issued_by_redis() {
+    for expiry in ["EX 10", "KEEPTTL"] {
+        let program = format!("SET lock 1 NX EX 10; SET lock 2 XX {expiry}; DEL lock");
+        let run = Case::new(&[]).system("redis").client("client-a", "0s", &program).run();
+        let told = sentences(&run, "mint", "redis-a");
+        assert_eq!(told, ["Redis changes the value of Client A's key to 2."], "{expiry}");
     }
 }
