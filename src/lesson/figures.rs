@@ -86,7 +86,7 @@ pub const FIGURES: &[Figure] = &[
          is about to handle.",
     ),
     verdict("lost_commits", "Critical sections whose committed writes a failover lost."),
-    verdict("final_broken", "1 if the scenario's final condition is false at the end, else 0."),
+    verdict("final_broken", "1 if the final condition is false at the end, and 0 if it is true."),
     verdict(
         "false_expiry",
         "Locks that expired while the holder was alive and had not sent its release.",

@@ -41,7 +41,7 @@ const KINDS: &[(&str, &str)] = &[
          notices when it wakes up.",
     ),
     ("grant", "The lock service grants a lock, or a client declares or assumes one."),
-    ("mint", "A grant without a token gets one."),
+    ("mint", "A grant gets a token, or a new one."),
     ("extend", "The lock service accepts a renewal."),
     (
         "shift",

@@ -272,7 +272,8 @@ pub const ASSERTIONS: &[Form] = &[
     form(
         "verdict WORDS",
         "verdict Lost update",
-        "The verdict begins with these words. So `verdict Safe` also accepts “Safe so far”.",
+        "The verdict begins with these words, or is a special case of one that does. So \
+         `verdict Safe` also accepts “Safe so far”, and can accept “Write never applied”.",
     ),
     form("no EVENT", "no reject client-a", "The event does not happen."),
     form(

@@ -178,7 +178,7 @@ pub(super) const UNREPLICATED: EventSpec = EventSpec {
 pub(super) const READ_COLUMN: EventSpec = EventSpec {
     kind: "read-column",
     meaning: EventMeaning::ReadColumn,
-    about: "A client reads `value` from a returned row.",
+    about: "A client reads `value` from a returned row, in a column other than `id`.",
     weight: Step,
     says: "{node} reads {text} = {value} from the returned row.",
     mark: EventMark::short(MarkIcon::LabelOnly, MarkTone::Neutral, "reads {text}: {value}"),
