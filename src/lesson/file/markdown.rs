@@ -139,8 +139,10 @@ impl MarkdownReader<'_, '_> {
     /// Whether a line breaks within Chinese or Japanese, where a space would show as a gap.
     fn joins_unspaced(&self, line_break: &Range<usize>) -> bool {
         let text = &self.source.text[self.base..];
-        let before = text[..line_break.start].trim_end().chars().next_back();
-        let after = text[line_break.end..].trim_start().chars().next();
+        // Emphasis and the punctuation that all languages share say nothing about the script.
+        let is_neutral = |c: char| c.is_whitespace() || "*_“”‘’…—".contains(c);
+        let before = text[..line_break.start].trim_end_matches(is_neutral).chars().next_back();
+        let after = text[line_break.end..].trim_start_matches(is_neutral).chars().next();
         [before, after].into_iter().all(|c| c.is_some_and(is_unspaced))
     }
 

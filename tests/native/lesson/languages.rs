@@ -79,6 +79,14 @@ fn a_line_break_is_a_space_except_within_chinese() {
     let lesson = parsed(&file("甲存入，\n乙也存入。\nJördis\nzahlt ein.", "10 s", ENGLISH));
     let intro: String = lesson.intro.iter().map(Block::plain_text).collect();
     assert_eq!(intro, "甲存入，乙也存入。 Jördis zahlt ein.");
+    for (typed, shown) in [
+        ("这是一把\n**租约**锁", "这是一把租约锁"),
+        ("他说“等待”\n然后写入……\n过期了", "他说“等待”然后写入……过期了"),
+        ("It says “wait”\n**and** stops…\nthere.", "It says “wait” and stops… there."),
+    ] {
+        let lesson = parsed(&file(typed, "10 s", ENGLISH));
+        assert_eq!(lesson.intro.iter().map(Block::plain_text).collect::<String>(), shown);
+    }
 }
 
 #[test]
