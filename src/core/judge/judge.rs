@@ -163,10 +163,11 @@ impl Judge {
             Testimony::Believe(lock, grant, mode) => {
                 self.believe(id, at, node, *lock, *grant, *mode)
             }
-            // Without a belief, the client withdraws its request.
+            // Without a belief, the client withdraws its request, unless that has been granted.
             Testimony::Doubt(lock, BeliefEnd::Released)
                 if !self.beliefs.contains_key(&(*lock, node)) =>
             {
+                self.goes_ahead(at, node, *lock);
                 self.answer(at, node, *lock, Ask::Acquire, Outcome::Refused);
             }
             Testimony::Doubt(lock, why) => self.doubt(id, at, node, *lock, *why),
@@ -628,8 +629,8 @@ pub struct Setup {
     pub(crate) declarers: Vec<ProcId>,
     /// The clients with only one task. While such a client sleeps, it waits for nothing else.
     pub(crate) single_task: Vec<ProcId>,
-    /// The spawned tasks of each client that write or name a job. Each has the task that spawns it,
-    /// and whether that one does neither.
+    /// The spawned tasks of each client that write or name a job, and can end. Each has the task that
+    /// spawns it, and whether that one then writes for the same message.
     pub(crate) workers: Table<(ProcId, u16), (u16, bool)>,
     pub(crate) hears: Option<Hearing>,
 }

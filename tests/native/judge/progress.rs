@@ -103,6 +103,13 @@ fn nobody_got_the_lock_is_a_verdict() {
 }
 
 #[test]
+fn a_client_that_deletes_the_first_znode_has_had_the_lock() {
+    let program = "create lock ephemeral sequential as n; delete lock/n";
+    let case = Case::new(&[]).system("zookeeper").client("client-a", "0s", program);
+    case.expect("grants == 1 and stalled == 0; verdict Safe");
+}
+
+#[test]
 fn a_holder_that_does_not_heed_a_refused_renewal_acts_on() {
     let overlap = |a: &str| {
         let case = Case::new(&[("x", 0)]).client("client-a", "0s", a).client(

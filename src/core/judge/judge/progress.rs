@@ -4,7 +4,6 @@ use super::Judge;
 use crate::judge::ids::LockId;
 use crate::judge::stalls::{ROUNDS, Rejections, RowWait};
 use crate::judge::terms::Ask;
-use crate::judge::terms::Operation;
 use crate::judge::verdict::Stall;
 use crate::judge::work::Ahead;
 use crate::sim::Outcome;
@@ -29,11 +28,10 @@ impl Judge {
         *self.progress.unused_wins.entry(client).or_default() += 1;
     }
 
-    /// Ends a client's wait for a lock when it reads or writes, if the servers have given it that
-    /// lock. A program without a `locked` line shows only by its work that it has stopped waiting.
-    pub(super) fn acts_on_data(&mut self, at: Micros, op: &Operation) {
-        let (lock, client) = (op.lock, op.section.client);
-        if op.grant.is_some() || self.setup.declarers.contains(&client) {
+    /// Ends a client's wait for a lock, if the servers have given it that lock. A program without a
+    /// `locked` line shows only by its work or its release that it has stopped waiting.
+    pub(super) fn goes_ahead(&mut self, at: Micros, client: ProcId, lock: LockId) {
+        if self.setup.declarers.contains(&client) {
             return;
         }
         let is_holder = self

@@ -31,9 +31,13 @@ impl Judge {
         if let Testimony::Told(section, _, Some((cell, value))) = *note {
             self.memory.set_basis(section, cell, Basis { read: id, version: None, value });
         }
+        if let Testimony::Read(op) | Testimony::Write(op, _) = note
+            && op.grant.is_none()
+        {
+            self.goes_ahead(at, op.section.client, op.lock);
+        }
         match note {
             Testimony::Read(op) => {
-                self.acts_on_data(at, op);
                 self.acts(op);
                 self.track_round(op.section, Access::Read(op.cell));
             }
@@ -41,10 +45,7 @@ impl Judge {
             Testimony::Mark(op) => self.arrives(id, at, op),
             Testimony::Forward(_, write) => self.passed_on(write.map(|w| w.1), msg),
             Testimony::Void(_, _, msg) => self.forgotten(id, *msg),
-            Testimony::Write(op, write) => {
-                self.acts_on_data(at, op);
-                self.write(op, write, msg);
-            }
+            Testimony::Write(op, write) => self.write(op, write, msg),
             Testimony::Serve(op, version, value) => {
                 if !self.has_declared_end(op) {
                     self.arrives(id, at, op);
