@@ -122,10 +122,10 @@ impl<'r> Narrator<'r> {
             (Work::UNNAMED, _) => "handled",
             _ => "done",
         };
-        format!(
-            "{} was never {verb}, and no client will get to it.",
-            capital(&self.work(job, subject))
-        )
+        let work = capital(&self.work(job, subject));
+        let is_begun = self.judged.partly_done.contains(&Work { job, subject });
+        let how = if is_begun { "only partly" } else { "never" };
+        format!("{work} was {how} {verb}, and no client will get to it.")
     }
 
     pub fn first_missed(&self) -> Option<(u16, Subject)> {

@@ -92,10 +92,12 @@ impl Targets {
     pub(crate) const NONE: Targets = Targets(0);
     pub(crate) const CELLS: Targets = Targets(1);
     pub(crate) const QUEUE: Targets = Targets(2);
+    /// Wherever a task writes that a consumer has yet to spawn.
+    pub(crate) const TASK: Targets = Targets(4);
 
-    /// Tables from the 62nd on count as one.
+    /// Tables from the 61st on count as one.
     pub(crate) fn table(table: u16) -> Targets {
-        Targets(4 << table.min(61))
+        Targets(8 << table.min(60))
     }
 
     pub(crate) const fn with(self, others: Targets) -> Targets {

@@ -17,6 +17,8 @@ pub(super) struct AtHand {
 
 #[derive(Clone, Default, Debug)]
 pub(super) struct TaskState {
+    /// The task's place in its client's program, once it shares work with another.
+    pub index: u16,
     pub at_hand: Option<AtHand>,
     /// The queued work that the task has taken.
     pub taken: Option<Work>,
@@ -47,7 +49,9 @@ impl TaskState {
     fn conclude(&self, work: Option<Work>, ledger: &mut Ledger) {
         if let Some(tally) = work.and_then(|work| ledger.get_mut(&work)) {
             tally.lacks_write |= self.unmade.is_some() && tally.is_undone();
-            tally.is_excused |= !self.has_failed && self.unmade.is_none();
+            if !self.has_failed && self.unmade.is_none() {
+                tally.excuse(self.index);
+            }
         }
     }
 

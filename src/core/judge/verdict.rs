@@ -277,6 +277,8 @@ pub struct Judgement {
     pub blockers: Vec<(ProcId, ProcId)>,
     /// The work that ran several times with one effect.
     pub repeats: Vec<Repeat>,
+    /// The missed work of which one task has done its part.
+    pub partly_done: Vec<Work>,
     /// The clients that ended after a failed write, each with the event of that failure.
     pub unmade: Vec<(ProcId, EventId)>,
     /// The variables of the scenario's conditions at the end: [`super::Judge::values`].

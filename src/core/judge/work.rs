@@ -106,6 +106,8 @@ pub(super) struct Tally {
     pub is_owed: bool,
     /// A task saw it through without a failure, so a missing effect was the task's own decision.
     pub is_excused: bool,
+    /// A write for it has been applied.
+    pub has_effect: bool,
     /// A row that waits, and that no worker has picked.
     pub is_unpicked: bool,
     /// The workers have gone past it, and will not come back to it.
@@ -116,8 +118,10 @@ pub(super) struct Tally {
     pub queued: Micros,
     /// The grant under which a message was delivered last. It does not come again while that lasts.
     pub delivered_under: Option<Grant>,
-    /// The task that polled the message has left it to a task that it spawned.
+    /// The task that polled the message last has spawned a task for it.
     pub is_handed_on: bool,
+    /// The tasks that share the work, and whether each has done its part.
+    pub parts: Table<u16, bool>,
     /// A write for it has failed, and no attempt has had an effect.
     pub lacks_write: bool,
 }
@@ -127,8 +131,15 @@ impl Tally {
         (self.begun, self.last_by) = (self.begun + 1, Some(client));
     }
 
+    /// A task has had an effect on the work, or has seen it through.
+    pub fn excuse(&mut self, task: u16) {
+        self.is_excused = true;
+        self.parts.get_mut(&task).into_iter().for_each(|is_done| *is_done = true);
+    }
+
     pub fn is_undone(&self) -> bool {
-        self.is_owed && self.performers.is_empty() && !self.is_excused
+        let is_done = self.is_excused && self.parts.values().all(|is_done| *is_done);
+        self.is_owed && self.performers.is_empty() && !is_done
     }
 }
 

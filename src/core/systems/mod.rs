@@ -58,9 +58,9 @@ pub use client::{
     retries_after_rejection,
 };
 pub(crate) use client::{
-    HandMadeLocks, Ways, cells_read_twice, declared_locks, is_avoidable, is_keyword,
+    HandMadeLocks, Ways, cells_read_twice, declared_locks, is_avoidable, is_keyword, is_poll,
     is_repeated_work, lock_tables, own_instructions, reachable, reachable_before, round_openers,
-    target, unserved_locks,
+    target, unserved_locks, writes_after_spawn,
 };
 pub use commits::{Commit, Commits};
 pub use deployment::{Deployment, Group};

@@ -129,6 +129,40 @@ fn a_spawned_worker_gets_the_verdict_that_its_total_calls_for() {
 }
 
 #[test]
+fn a_message_that_tasks_share_is_handled_only_when_each_has_written() {
+    let (total, seen) = ("read total; if ok; write total = total + m; end", "write seen = m");
+    let handlings = [
+        format!("{seen}; spawn; {total}; end"),
+        format!("spawn; {total}; end; {seen}"),
+        format!("spawn; {total}; end; work 1s; {seen}"),
+        format!("spawn one; {seen}; end; spawn two; work 1s; {total}; end"),
+        format!("{seen}; work 1s; spawn; write total = m; end"),
+    ];
+    let crashes = (0..12)
+        .map(|step| format!("at {}ms kill consumer; at 9s restart consumer", 1170 + 200 * step));
+    let faults =
+        Vec::from_iter(crashes.chain((1..=4).map(|n| format!("drop consumer>resource#{n}"))));
+    let mut outcomes = BTreeSet::new();
+    for (handling, edits) in handlings.iter().flat_map(|h| faults.iter().map(move |e| (h, e))) {
+        let case = queue("produce 1", &format!("commit; {handling}; sleep 3s")).edits(edits);
+        let judgement = case.run().judgement;
+        let is_whole = judgement.values[..2].iter().all(|value| *value != 0);
+        let is_lost =
+            judgement.verdict.missed_work > Some(0) || judgement.verdict.torn_sections > 0;
+        assert_eq!(is_lost, !is_whole, "{handling} with {edits}");
+        outcomes.insert(is_whole);
+    }
+    assert_eq!(outcomes.len(), 2);
+}
+
+#[test]
+fn a_heartbeat_is_no_part_of_a_message() {
+    let beat = "spawn; loop; sleep 5s; write seen = 1; end; end";
+    let case = queue("produce 1", &format!("{beat}; write total = m; commit"));
+    case.edits("at 4s kill consumer").expect("total == 1; verdict Safe");
+}
+
+#[test]
 fn a_spawned_worker_owes_nothing_without_a_message_or_while_it_works() {
     let handling = "spawn; job pay; work 15s; write total = m; end; commit";
     queue("sleep 1s", handling).expect("verdict Safe");

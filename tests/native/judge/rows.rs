@@ -25,6 +25,13 @@ fn workers(pick: &str, handling: &str) -> Case {
     case.client("worker-a", "0s", &program).client("worker-b", "10ms", &program)
 }
 
+#[test]
+fn a_spawned_task_does_its_job_for_the_row_that_was_picked() {
+    let program = format!("repeat 2; {PICK}; spawn; job pay; {FINISH}; end; sleep 2s; end");
+    let case = tables().row("jobs", &[]).row("jobs", &[]).client("worker-a", "0s", &program);
+    case.expect("duplicate_work == 0 and missed_work == 0; verdict Safe");
+}
+
 const PICK: &str = "select id as row from jobs where state == 0";
 const CLAIM: &str = "update jobs set state = 1 where id == row and state == 0; if not ok goto next";
 const FINISH: &str = "update jobs set state = 2 where id == row";

@@ -23,6 +23,8 @@ impl Judge {
         }
         for work in self.missed_work(end, ahead) {
             *self.out.verdict.missed_work.get_or_insert(0) += 1;
+            let is_begun = self.ledger.get(&work).is_some_and(|tally| tally.has_effect);
+            self.out.partly_done.extend(is_begun.then_some(work));
             self.out.findings.push(Finding::Missed { event, job: work.job, subject: work.subject });
         }
         if let Some(condition) = &self.setup.final_condition {

@@ -45,7 +45,9 @@ impl Judge {
     }
 
     pub(super) fn sent(&mut self, section: Section, number: u32, places: [Targets; 2]) {
-        self.sections.sent(section, number, places[0], places[1]);
+        let has_worker = self.setup.workers.keys().any(|worker| worker.0 == section.client);
+        let to_come = if has_worker { places[1] } else { places[1].without(Targets::TASK) };
+        self.sections.sent(section, number, places[0], to_come);
         let task = self.tasks.of(section);
         task.has_just_named = false;
         self.sections.state(section).serves = [task.named, task.taken];
@@ -124,7 +126,13 @@ impl Judge {
             && taken != named
             && tally.performers.is_empty()
         {
-            (tally.is_excused, tally.lacks_write) = (true, false);
+            // A redelivery need not be shared out as the last delivery was.
+            if !tally.is_handed_on {
+                tally.parts =
+                    tally.parts.iter().filter(|part| *part.1).map(|(k, v)| (*k, *v)).collect();
+            }
+            tally.excuse(section.task);
+            (tally.has_effect, tally.lacks_write) = (true, false);
         }
         (named, is_first)
     }

@@ -1,7 +1,8 @@
 //! Finds the section that performs some work, where that is not the one that named or took it.
 
 use super::Judge;
-use crate::judge::ids::Section;
+use crate::judge::ids::{Section, Targets};
+use crate::judge::tasks::TaskState;
 use crate::sim::ProcId;
 
 impl Judge {
@@ -14,22 +15,33 @@ impl Judge {
         (state.performs, state.serves[0]) = (named, named);
     }
 
-    /// A spawned task works on the message or row of the task that spawns it. If only the spawned
-    /// task writes, it also answers for that work.
+    /// A spawned task works on the message or row of the task that spawns it. That work is done
+    /// only when each task that writes for it has done its part.
     pub(super) fn spawned(&mut self, client: ProcId, task: u16) {
-        let Some(&(by, takes_over)) = self.setup.workers.get(&(client, task)) else { return };
+        let Some(&(by, writes_later)) = self.setup.workers.get(&(client, task)) else { return };
         let parent = self.tasks.0.entry((client, by)).or_default();
-        let (Some(at_hand), delivery) = (parent.at_hand, parent.delivery) else { return };
-        let taken = parent.taken.take_if(|_| takes_over);
-        let batch = if takes_over { std::mem::take(&mut parent.batch) } else { Vec::new() };
+        parent.index = by;
+        if let Some(state) = parent.section.map(|section| self.sections.state(section)) {
+            state.to_come = state.to_come.without(Targets::TASK);
+        }
+        let TaskState { at_hand, delivery, taken, batch, unmade, .. } = parent.clone();
         let child = self.tasks.0.entry((client, task)).or_default();
-        if let Some(work) = taken {
+        if taken.is_some() {
             child.conclude_all(&mut self.ledger);
             child.succeed();
-            (child.taken, child.batch, child.is_unfinished) = (taken, batch, true);
-            self.ledger.entry(work).or_default().is_handed_on = true;
+            for work in batch.iter().chain(&taken) {
+                let tally = self.ledger.entry(*work).or_default();
+                tally.is_handed_on = true;
+                for part in
+                    (writes_later || unmade.is_some()).then_some(by).into_iter().chain([task])
+                {
+                    tally.parts.entry(part).or_insert(false);
+                }
+            }
+            (child.index, child.taken, child.batch, child.is_unfinished) =
+                (task, taken, batch, true);
         }
-        (child.at_hand, child.delivery) = (Some(at_hand), delivery);
+        (child.at_hand, child.delivery) = (at_hand.or(child.at_hand), delivery);
     }
 
     /// A call of this section has failed, or has got no answer.

@@ -74,7 +74,8 @@ impl Judge {
         tally.delivered_under = belief.filter(|_| is_last_copy).map(|belief| belief.grant);
         let task = self.tasks.of(section);
         let is_untouched = |earlier: &mut Work| {
-            self.ledger.get(earlier).is_some_and(|tally| tally.is_undone() && !tally.is_passed)
+            let tally = self.ledger.get(earlier);
+            tally.is_some_and(|tally| tally.is_undone() && !tally.is_passed && !tally.is_handed_on)
         };
         match task
             .taken

@@ -7,7 +7,8 @@ use crate::judge::{Ask, CellId, Duty, Feed, RowId, Setup, Targets, Work};
 use crate::sim::{Instr, Line, ProcId, Task, Trigger, length_at};
 use crate::systems::{
     JobSubject, Op, OwnOp, Source, System, Vocabulary, Ways, cells_read_twice, declared_locks,
-    is_avoidable, is_repeated_work, lock_tables, reachable, round_openers, target, unserved_locks,
+    is_avoidable, is_poll, is_repeated_work, lock_tables, reachable, round_openers, target,
+    unserved_locks, writes_after_spawn,
 };
 
 /// Builds the judge's configuration.
@@ -27,7 +28,6 @@ pub(super) fn setup(
     };
     let any =
         |is: &dyn Fn(&Instr<Op>) -> bool| !clients(programs, is, |tasks| tasks > 0).is_empty();
-    let is_poll = |instr: &Instr<Op>| matches!(source(instr), Some(Source::Queue));
     let polls = any(&is_poll);
     let mut setup = Setup {
         cells: initial.iter().map(|c| c.1).collect(),
@@ -68,8 +68,9 @@ pub(super) fn setup(
                 Trigger::Spawn { task: by, .. } => Some((by as u16, &tasks[by])),
                 _ => None,
             };
-            if let Some((by, parent)) = parent.filter(|_| has_write(task)) {
-                setup.workers.insert((client, index), (by, !has_write(parent)));
+            if let Some((by, parent)) = parent.filter(|_| has_write(task) && can_end(&task.lines)) {
+                let writes_later = writes_after_spawn(&parent.lines, index.into());
+                setup.workers.insert((client, index), (by, writes_later));
             }
             // A job that is spawned for a message is owed only with that message.
             if !parent.is_some_and(|(_, parent)| spawns_after_poll(&parent.lines, index)) {
@@ -88,9 +89,15 @@ pub(super) fn setup(
     setup
 }
 
+/// A task that cannot end, such as a heartbeat, is there for no single message.
+fn can_end(lines: &[Line<Op>]) -> bool {
+    let is_end =
+        |pc: usize| lines.get(pc).is_none_or(|line| matches!(line.instr, Instr::Stop(None)));
+    reachable(lines, 0, Ways::Successful).into_iter().any(is_end)
+}
+
 fn spawns_after_poll(lines: &[Line<Op>], task: u16) -> bool {
-    let polls =
-        (0..lines.len()).filter(|pc| matches!(source(&lines[*pc].instr), Some(Source::Queue)));
+    let polls = (0..lines.len()).filter(|pc| is_poll(&lines[*pc].instr));
     let mut later =
         polls.flat_map(|pc| reachable(lines, pc, Ways::All)).filter_map(|pc| lines.get(pc));
     later.any(|line| matches!(line.instr, Instr::Spawn(which) if which == usize::from(task)))

@@ -31,8 +31,8 @@ pub(crate) use operations::is_keyword;
 pub use operations::{JobSubject, LockStep, Op, parse_word};
 pub(super) use operations::{mode, optional_lock, within};
 pub(crate) use paths::{
-    Ways, cells_read_twice, is_avoidable, is_repeated_work, reachable, reachable_before,
-    round_openers, target,
+    Ways, cells_read_twice, is_avoidable, is_poll, is_repeated_work, reachable, reachable_before,
+    round_openers, target, writes_after_spawn,
 };
 pub use paths::{link_writes, retries_after_rejection};
 pub use process::Client;

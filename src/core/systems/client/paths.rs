@@ -3,7 +3,7 @@
 use super::operations::{Declaration, Op};
 use crate::judge::{Access, Ask, CellId, LockId, Retry, Targets};
 use crate::sim::{Instr, Line, Outcome, Set, Task};
-use crate::systems::OwnOp;
+use crate::systems::{OwnOp, Source};
 
 /// Which ways a walk takes at a branch.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,6 +34,19 @@ pub(crate) fn is_avoidable(lines: &[Line<Op>], line: usize) -> bool {
     let others = walk(lines, 0, Ways::Successful, &|pc| pc == line);
     let leads_there = |pc: &usize| reachable(lines, *pc, Ways::Successful).contains(&line);
     !others.iter().all(leads_there)
+}
+
+/// Whether a task can write between spawning this one and its next `poll`.
+pub(crate) fn writes_after_spawn(lines: &[Line<Op>], task: usize) -> bool {
+    let stops = |pc: usize| lines.get(pc).is_none_or(|line| is_poll(&line.instr));
+    let spawns =
+        (0..lines.len()).filter(|pc| matches!(lines[*pc].instr, Instr::Spawn(t) if t == task));
+    let mut later = spawns.flat_map(|pc| walk(lines, pc, Ways::All, &stops));
+    later.any(|pc| target(&lines[pc].instr) != Targets::NONE)
+}
+
+pub(crate) fn is_poll(instr: &Instr<Op>) -> bool {
+    matches!(instr, Instr::Call(Op::Own(_, own)) if matches!(own.role.takes, Some(Source::Queue)))
 }
 
 /// Whether a branch on a rejection leads to a line that takes a lock.
@@ -274,7 +287,7 @@ pub(crate) fn target(instr: &Instr<Op>) -> Targets {
 /// The judge needs this to see that a crash between two writes tore the section. The mark also
 /// tells whether a job takes effect through a write.
 pub fn link_writes(lines: &mut [Line<Op>]) {
-    let ends = section_ends(lines);
+    let (ends, polls) = (section_ends(lines), lines.iter().any(|line| is_poll(&line.instr)));
     for pc in 0..lines.len() {
         if matches!(&lines[pc].instr, Instr::Call(Op::Own(_, own)) if own.role.table.is_some()) {
             let is_kept = is_kept_statement(lines, pc);
@@ -293,7 +306,8 @@ pub fn link_writes(lines: &mut [Line<Op>]) {
             let line = &lines[at];
             is_over |= ends[at];
             is_over |= is_job && matches!(line.instr, Instr::Call(Op::Job { .. }));
-            later = later.with(target(&line.instr));
+            let hands_on = polls && !is_job && matches!(line.instr, Instr::Spawn(_));
+            later = later.with(if hands_on { Targets::TASK } else { target(&line.instr) });
             next = if is_over { next } else { later };
         }
         let (cell, beyond_cells) =
