@@ -103,8 +103,8 @@ pub const FIGURES: &[Figure] = &[
     ),
     verdict(
         "orphan_us",
-        "Time in which a client held a lock, but did not think so and had no pending request to \
-         the lock service. Such a client may still write.",
+        "Time in which a client held a lock, but did not think so and awaited no reply about \
+         that grant. Such a client may still write.",
     ),
     verdict("stalled", "Clients that wait, keep failing or have given up while no work gets done."),
     verdict(
@@ -119,13 +119,16 @@ pub const FIGURES: &[Figure] = &[
         "Acquire requests that were refused, got no answer in time or missed a quorum, and polls \
          that found the lock held.",
     ),
-    metric("wait_us_p50", "The median wait for a granted lock, a row or a pooled session."),
+    metric("wait_us_p50", "The lower median of the waits for a granted lock, a row or a session."),
     metric("wait_us_p95", "The 95th percentile of the waits, by nearest rank."),
     metric("wait_us_max", "The longest of these waits."),
     metric("messages", "Messages sent, including heartbeats but not network duplicates."),
     metric("round_trips_to_acquire", "Requests of the first call that acquired a lock."),
     metric("wakeups", "Notifications to waiting clients, including grants from a queue."),
-    metric("releases", "Releases sent, without retries and a single Redis's automatic clean-ups."),
+    metric(
+        "releases",
+        "Releases sent, without retries and some of a library's automatic clean-ups.",
+    ),
     metric(
         "recovery_us",
         "The longest time from a holder's crash (or the first waiter, if later) to the next grant.",

@@ -58,7 +58,7 @@ const KINDS: &[(&str, &str)] = &[
         "The lock service frees a lock at its release, or as its transaction or session is closed.",
     ),
     ("remove", "The lock service frees a lock at the request of a client that does not hold it."),
-    ("forget", "The lock service loses its record of a lock, also through `evict`."),
+    ("forget", "The lock service loses a lock, also through `evict`, or never granted it."),
     ("stand", "A server becomes the leader, becomes a follower or starts to look for a leader."),
     ("decide", "A change is committed because a majority of the servers has logged it."),
     ("line", "The queue of a lock changes."),

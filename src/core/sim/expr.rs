@@ -347,7 +347,12 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
             }
             Some(_) => return Err(self.scanner.expected("whole milliseconds")),
             None if token.text.contains('.') && !token.text.ends_with(char::is_alphabetic) => {
-                return Err(self.scanner.expected("a whole number; for `* 0.01`, write `/ 100`"));
+                let fix = if self.grammar == Grammar::Plain {
+                    "multiply the other side by 100"
+                } else {
+                    "write `/ 100`"
+                };
+                return Err(self.scanner.expected(&format!("a whole number; for `* 0.01`, {fix}")));
             }
             None => token.text.parse().map_err(|_| self.scanner.expected("a whole number"))?,
         };

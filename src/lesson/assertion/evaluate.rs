@@ -137,11 +137,16 @@ fn set(key: &str, value: &str, run: &Run) -> Result<(), String> {
         let known = instead(key, "settings", run.compiled.settings.specs().iter().map(|s| s.key));
         return Err(format!("no setting `{key}`{known}"));
     }
-    if then != value {
+    // `10s` and `10000ms` are one value.
+    let spelled = |text: &str| {
+        let mut settings = (*run.compiled.settings).clone();
+        settings.set(key, text).map_or_else(|_| text.into(), |()| settings.text(key))
+    };
+    if then != value && then != spelled(value) {
         return Err(format!("{key} is {then}"));
     }
     let later = run.compiled.edits.iter().find_map(|edit| match edit.setting()? {
-        (other, new, Some(at)) if other == key && new != value => Some((new, at)),
+        (other, new, Some(at)) if other == key && spelled(new) != spelled(value) => Some((new, at)),
         _ => None,
     });
     later.map_or(Ok(()), |(new, at)| Err(format!("{key} becomes {new} at {at}")))

@@ -21,7 +21,8 @@ impl Without {
         let (mut kinds, mut nodes) = (Vec::new(), Vec::new());
         while kinds.is_empty() || !["", "on"].contains(&s.peek_text()) {
             let token = s.take("a kind of fault such as `pause`")?;
-            let Some(kind) = known().find(|kind| *kind == token.text) else {
+            let word = if token.text == "crash" { "kill" } else { token.text };
+            let Some(kind) = known().find(|kind| *kind == word) else {
                 let known = instead(token.text, "kinds", known());
                 return Err(s.wrong(token, format!("no kind of fault `{}`{known}", token.text)));
             };

@@ -35,15 +35,14 @@ pub const WORDS: &[Form] = &[
         "acquire within 5s",
         &["ok", "refused", "rejected", "timeout", "closed"],
         "Asks for a lock and waits for the grant, or gives up after the duration. The default is \
-         the first lock. After the grant, the client thinks it holds the lock, and a critical \
-         section begins, or continues from another lock, a transaction or unlocked reads. The \
-         local gets the token, or 0.",
+         the first lock. After the grant, or at its `locked` line, the client thinks it holds the \
+         lock, and a critical section begins or continues. The local gets the token, or 0.",
     ),
     call(
         "enter [LOCK] [shared]",
         "enter",
         &["ok", "refused", "closed"],
-        "Joins the end of the queue, in ZooKeeper only. This is the first of the four steps of \
+        "Gets a place in the queue, in ZooKeeper only. This is the first of the four steps of \
          `acquire`.",
     ),
     call(
@@ -72,16 +71,15 @@ pub const WORDS: &[Form] = &[
         "renew [LOCK]",
         "renew",
         &["ok", "refused", "rejected", "timeout", "closed"],
-        "Asks the lock service to renew the lease. Some systems only test the hold. If the \
-         service refuses, the client stops thinking it holds the lock. A timeout changes nothing, \
-         except on PostgreSQL.",
+        "Renews the lease. Some systems only test the hold, or send nothing. A refusal tells the \
+         client that it has lost the lock. A timeout changes nothing, except on PostgreSQL.",
     ),
     call(
         "release [LOCK]",
         "release",
         &["ok", "refused", "rejected", "timeout", "closed"],
-        "Releases the lock. Unless an outer hold remains, the client stops thinking it holds it. \
-         A critical section ends with its last lock. Refused: no hold was found to release.",
+        "Releases the lock, as the client's library does. An outer hold or a transaction can keep \
+         it. A critical section ends with its last lock. Refused: no hold was found to release.",
     ),
     call(
         "check [LOCK]",
@@ -108,8 +106,8 @@ pub const WORDS: &[Form] = &[
         "write CELL = EXPRESSION [under LOCK] [fence TOKEN] [where CONDITION] [within DURATION]",
         "write balance = balance - 10 where version",
         &["ok", "rejected", "timeout", "closed"],
-        "Writes an expression over locals to a cell. The write carries the client's latest token \
-         for the cell's lock, or for the lock after `under`. The resource checks the condition \
+        "Writes an expression over locals to a cell. Without `fence`, it carries the client's \
+         latest token for the cell's lock, or the one after `under`. The resource checks the condition \
          atomically with the write. The condition `version` requires the version that this task, \
          or else another, last read or wrote. Any other condition is an expression over that \
          resource's cells and the locals.",
@@ -266,7 +264,7 @@ pub const ASSERTIONS: &[Form] = &[
         "EVENT [at TIME] [token NUMBER] [value NUMBER]",
         "accept client-a#1 token 41 value 90",
         "The event happens at that time, with that token and that value. For a read or write, the \
-         value is the data. For a `check`, it is 1 for valid and 0 for expired. For a `count`, it \
+         value is the data. For a `check`, it is 1 for valid and otherwise 0. For a `count`, it \
          is the microseconds for which the client may use the lock, or 0.",
     ),
     form(
@@ -296,7 +294,7 @@ pub const ASSERTIONS: &[Form] = &[
     form(
         "paused less than DURATION",
         "paused less than 9s",
-        "A process or task is paused, suspended or frozen, and these stops add up to less than that.",
+        "A process or task is paused, suspended or frozen, and these edits' durations add up to less.",
     ),
     form(
         "after every crash EXPRESSION",

@@ -44,7 +44,7 @@ pub fn unmet(run: &Run, goal: &SourceText) -> Option<String> {
             Micros::ZERO => "no process has been paused yet".into(),
             length => {
                 format!(
-                    "the pauses last {}, but they must stay below {}",
+                    "the pauses add up to {}, but they must stay below {}",
                     span(length),
                     span(*limit)
                 )

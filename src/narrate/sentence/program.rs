@@ -3,7 +3,7 @@
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_core::sim::{
-    ArithmeticError, Limit, MOST_AT_ONCE, MOST_EVENTS, MOST_STEPS, Overflow, ProcId, Stored, What,
+    ArithmeticError, Limit, MOST_AT_ONCE, MOST_EVENTS, Overflow, ProcId, Stored, What,
 };
 
 use crate::format::{quoted, span, thousands};
@@ -50,8 +50,7 @@ impl Narrator<'_> {
     pub fn limited(&self, limit: Limit, node: ProcId) -> String {
         match limit {
             Limit::Steps => {
-                let (who, lines) = (self.name(node), thousands(MOST_STEPS));
-                format!("{who} executed {lines} lines in a row without waiting")
+                format!("{} executed too many lines in a row without waiting", self.name(node))
             }
             Limit::Arithmetic { error, task, pc } => {
                 let tasks = &self.run.compiled.plan.procs[usize::from(node.0)].tasks;

@@ -215,7 +215,7 @@ fn a_transcript_is_the_same_in_every_form_in_which_it_is_saved() {
 fn check_says_why_a_run_ended_before_its_events() {
     let never = SMALL.replace("\"acquire\",", "\"loop\", \"let x = 1\", \"end\", \"acquire\",");
     let (_, errors) = check(&never);
-    assert!(errors.iter().any(|e| e.contains("executed 10,000 lines in a row")), "{errors:#?}");
+    assert!(errors.iter().any(|e| e.contains("executed too many lines in a row")), "{errors:#?}");
     let short = SMALL.replace("at=\"grant client-a\"", "at=\"accept client-a\"");
     let (_, errors) = check(short.replace("cells = {", "until = \"120ms\"\ncells = {"));
     assert!(errors.iter().any(|e| e.contains("The run ends at 120ms")), "{errors:#?}");

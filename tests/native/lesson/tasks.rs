@@ -217,6 +217,11 @@ fn every_open_condition_of_every_task_has_a_sentence() {
 }
 
 #[test]
+fn a_goal_takes_any_spelling_of_a_setting_or_a_crash() {
+    race().set("lease.ttl", "10s").expect("setting lease.ttl 10000ms; without crash");
+}
+
+#[test]
 fn the_sentence_names_the_part_that_fails() {
     let run = race().run();
     for (goal, sentence) in [

@@ -135,7 +135,7 @@ fn a_calm_headline_says_what_is_still_open() {
     assert_headlines(vec![
         (waits.until("8s"), Tone::Calm, "Safe so far.", "Client B was still waiting"),
         (stuck, Tone::Near, "No progress.", "got stuck before Client A and Client B"),
-        (runs_on, Tone::Calm, "Safe so far.", "Client A executed 10,000 lines in a row"),
+        (runs_on, Tone::Calm, "Safe so far.", "Client A executed too many lines in a row"),
         (
             orphan,
             Tone::Calm,
