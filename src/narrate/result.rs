@@ -164,6 +164,7 @@ impl Narrator<'_> {
         let account = self.account();
         let is_open = |own: &ProcId| {
             matches!(account.node(*own).write, WriteFate::UnderWay | WriteFate::Unanswered)
+                || self.judged.unanswered.contains(own)
         };
         account.clients().filter(is_open).collect()
     }

@@ -361,12 +361,14 @@ impl Narrator<'_> {
             return Some(missing);
         }
         let info = self.run.record.message(asked);
-        if world.is_down(waiting.on) {
+        let answered = causes::answer(self.run, asked, last);
+        let is_heard =
+            |answer| self.run.record.message(answer).delivered.is_some_and(|id| id <= last);
+        if world.is_down(waiting.on) && !answered.is_some_and(is_heard) {
             let because = self.previous(waiting.on, last, |w| matches!(w, What::Crash(_)));
             let words = format!("{what} has reached {peer}, but {peer} is down and cannot reply.");
             return Some(Missing { words, because, decides: None });
         }
-        let answered = causes::answer(self.run, asked, last);
         if let Some(answer) = answered {
             let what = format!("{} reply", self.whose(waiting.on));
             if let Some(missing) = self.on_the_way(world, answer, &what, last) {

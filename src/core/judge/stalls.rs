@@ -136,6 +136,7 @@ impl Progress {
     /// Records that a client got a lock.
     pub fn got(&mut self, client: ProcId, lock: LockId) {
         self.any = true;
+        self.victims.remove(&client);
         self.won.remove(&(client, lock));
         self.unused_wins.remove(&client);
         self.looks.remove(&client);

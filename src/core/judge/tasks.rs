@@ -1,6 +1,8 @@
 //! What each task works on, and whether its attempt has gone wrong.
 
 use super::ids::Section;
+use super::sections::SectionState;
+use super::terms::SectionEnd;
 use super::unconfirmed::Unconfirmed;
 use super::work::{Ledger, Subject, Work};
 use crate::sim::{EventId, ProcId, Table};
@@ -77,6 +79,11 @@ impl TaskState {
     /// Whether a later section has written. A failure of this one then no longer matters.
     pub fn is_past(&self, section: Section) -> bool {
         self.has_written_in > Some(section)
+    }
+
+    /// Whether a write of this section is missing, and the task has not given it up.
+    pub fn still_lacks(&self, section: Section, state: &SectionState) -> bool {
+        state.has_unapplied() && state.closed != Some(SectionEnd::Aborted) && !self.is_past(section)
     }
 
     /// A write was applied, or its own condition found that there was nothing to do.

@@ -281,6 +281,8 @@ pub struct Judgement {
     pub partly_done: Vec<Work>,
     /// The clients that ended after a failed write, each with the event of that failure.
     pub unmade: Vec<(ProcId, EventId)>,
+    /// The clients that ended while a write to a table or a queue was still on its way.
+    pub unanswered: Vec<ProcId>,
     /// The variables of the scenario's conditions at the end: [`super::Judge::values`].
     pub values: Vec<i64>,
     /// What the run leaves open.

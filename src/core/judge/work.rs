@@ -55,6 +55,8 @@ pub(crate) struct Duty {
     pub subject: Option<i64>,
     /// The program reaches the job whatever it reads, if its calls succeed.
     pub is_certain: bool,
+    /// The job is in a loop that looks whether there is anything to do.
+    pub is_on_demand: bool,
     /// The job is due once in each period of this length.
     pub period: Option<Micros>,
 }
@@ -70,6 +72,8 @@ pub(crate) struct Ahead {
     pub pollers: Vec<ProcId>,
     /// Nothing is due any more, so whoever waits does so for ever.
     pub is_stuck: bool,
+    /// No event tells a dropped or delayed message from any other.
+    pub last_message_fault: Micros,
     /// The consumers that wait for their next message.
     pub idle: Vec<ProcId>,
     /// The clients whose main task waits for a notification.

@@ -33,12 +33,15 @@ impl<D: Domain> World<D> {
                     self.kernel.network.cut(*from, *to);
                     self.kernel.emit(*from, What::Cut(*to), Causes::NONE, sink);
                 }
-                if let Some(span) = span {
-                    self.end_after(index, *span);
+                if let Some((index, span)) = index.zip(*span) {
+                    self.kernel.timed_cuts.extend(ways.iter().map(|way| (index, *way)));
+                    self.kernel.faults_left += 1;
+                    self.kernel.schedule(self.kernel.now.plus(span), Due::FaultEnd(index));
                 }
                 true
             }
             Fault::Heal(ways) => {
+                self.kernel.timed_cuts.retain(|cut| !ways.contains(&cut.1));
                 ways.iter().fold(false, |any, way| self.kernel.heal(*way, true, sink) | any)
             }
             Fault::Crash(p, how) => self.crash(*p, *how, sink),
@@ -67,19 +70,11 @@ impl<D: Domain> World<D> {
     }
 
     /// Undoes a fault whose duration is over.
-    pub(super) fn end_fault(&mut self, fault: &Fault<D>, sink: &mut dyn Sink<D>) {
-        if let Fault::Cut(ways, _) = fault {
-            for way in ways {
-                self.kernel.heal(*way, false, sink);
-            }
+    pub(super) fn end_fault(&mut self, index: u32, sink: &mut dyn Sink<D>) {
+        let ended = Vec::from_iter(self.kernel.timed_cuts.extract_if(.., |cut| cut.0 == index));
+        for (_, way) in ended {
+            self.kernel.heal(way, false, sink);
         }
-    }
-
-    /// Schedules the call of `end_fault` for a fault with a duration.
-    fn end_after(&mut self, index: Option<u32>, span: Micros) {
-        let Some(index) = index else { return };
-        self.kernel.faults_left += 1;
-        self.kernel.schedule(self.kernel.now.plus(span), Due::FaultEnd(index));
     }
 
     /// Emits the generic event of a fault at `p`. It must be the fault's first event. Name it as the

@@ -242,7 +242,9 @@ impl<D: Domain> World<D> {
     /// Ends a task. Ending the main task also ends the process.
     fn end_task(&mut self, p: ProcId, task: usize, causes: Causes, sink: &mut dyn Sink<D>) {
         let proc = &mut self.kernel.procs[usize::from(p.0)];
-        if proc.tasks[task].state == TaskState::Ended {
+        // A process that has stopped its own program lives on in its handlers.
+        let lives_on = task == 0 && proc.stopping && !proc.exited;
+        if proc.tasks[task].state == TaskState::Ended && !lives_on {
             return;
         }
         proc.end(task);

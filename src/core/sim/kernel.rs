@@ -25,6 +25,10 @@ pub(super) struct Kernel<D: Domain> {
     pub(super) next_event: u32,
     pub(super) next_message: u32,
     pub(super) used: Vec<Option<EventId>>,
+    /// When the last message that a fault hit arrived, or would have.
+    pub(super) last_message_fault: Micros,
+    /// The directions that each fault with a duration has cut, unless they were healed since.
+    pub(super) timed_cuts: Vec<(u32, (ProcId, ProcId))>,
     pub(super) faults_left: u32,
     pub(super) resets_left: u32,
     pub(super) programs_left: u32,

@@ -62,6 +62,8 @@ impl<D: Domain> Cx<'_, D> {
                     MessageFault::Delay(span) => travel = travel.plus(*span),
                     MessageFault::Duplicate(later) => copies.push(*later),
                 }
+                let ends = self.kernel.now.plus(travel);
+                self.kernel.last_message_fault = self.kernel.last_message_fault.max(ends);
             }
         }
         for later in copies {

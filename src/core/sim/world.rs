@@ -110,8 +110,7 @@ impl<D: Domain> World<D> {
             }
             Due::FaultEnd(index) => {
                 self.kernel.faults_left -= 1;
-                let plan = self.kernel.plan.clone();
-                self.end_fault(&plan.faults[index as usize].1, sink);
+                self.end_fault(index, sink);
             }
         }
     }
@@ -142,6 +141,8 @@ impl<D: Domain> World<D> {
             next_event: 0,
             next_message: 0,
             used: vec![None; plan.edits.len()],
+            last_message_fault: Micros::ZERO,
+            timed_cuts: Vec::new(),
             faults_left: plan.faults.len() as u32,
             resets_left: 0,
             programs_left: plan.procs.iter().filter(|p| !p.tasks.is_empty()).count() as u32,
@@ -220,6 +221,10 @@ impl<D: Domain> World<D> {
     /// What the observers have seen so far.
     pub(crate) fn observers(&mut self) -> &mut D::Observers {
         &mut self.kernel.observers
+    }
+
+    pub(crate) fn last_message_fault(&self) -> Micros {
+        self.kernel.last_message_fault
     }
 
     /// The first event that each edit has caused. `None` for an edit that has not applied.

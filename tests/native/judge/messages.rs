@@ -26,6 +26,12 @@ fn each_message_is_a_piece_of_work_of_its_own() {
 }
 
 #[test]
+fn a_job_that_queues_two_different_messages_is_done_twice() {
+    let case = Case::new(&[]).system("kafka").client("client-a", "0s", "job m; produce 1");
+    case.client("client-b", "1s", "job m; produce 2").expect("duplicate_work == 1");
+}
+
+#[test]
 fn a_commit_before_the_effect_loses_the_message_in_a_crash() {
     let early = queue("produce 10", "commit; write total = m").edits(&restarted_before("write"));
     early.expect("total == 0 and torn_sections == 1 and missed_work == 1; verdict Missed work");

@@ -110,6 +110,71 @@ fn a_client_that_deletes_the_first_znode_has_had_the_lock() {
 }
 
 #[test]
+fn a_deadlock_victim_that_gets_its_locks_later_has_tried_again() {
+    let mut case = Case::new(&[]).system("postgres");
+    case.scenario.locks = vec!["l".into(), "m".into()];
+    let retries = "loop; acquire m; sleep 2s; acquire l; if ok break; release m; sleep 3s; end";
+    case.client("client-a", "0s", "acquire l; sleep 2s; acquire m; release m; release l")
+        .client("client-b", "1s", &format!("{retries}; release l; release m"))
+        .expect("stalled == 0; verdict Safe");
+}
+
+#[test]
+fn a_message_that_is_lost_or_late_just_before_the_end_is_no_stall() {
+    let program = "sleep 57500ms; loop; write x = 1; sleep 1s; end";
+    for edit in ["drop client-a>resource#1", "delay client-a>resource#1 by 5s"] {
+        let case = Case::new(&[("x", 0)]).until("60s").client("client-a", "0s", program);
+        case.edits(edit).expect("stalled == 0");
+    }
+}
+
+#[test]
+fn a_leader_whose_job_is_not_due_is_idle() {
+    let program = "acquire; loop; read x; if x > 0; job m; write y = 1; end; sleep 1s; end";
+    let case = Case::new(&[("x", 0), ("y", 0)]).system("zookeeper");
+    let case = case.client("client-a", "0s", program).client("client-b", "1s", program);
+    case.expect("stalled == 0 and undecided == 0");
+}
+
+#[test]
+fn unused_quorums_are_an_open_question_whenever_the_run_ends() {
+    let program = "loop; let id = random(); SET lock id NX PX 5000 on all as votes; \
+                   DEL lock on all; sleep 1s; end";
+    for tenths in 590..=603 {
+        let case = Case::new(&[]).system("redlock").client("client-a", "0s", program);
+        case.until(&format!("{tenths}00ms")).expect("verdict Cannot tell");
+    }
+}
+
+#[test]
+fn a_healed_cut_does_not_end_a_later_one() {
+    let edits = "at 1s cut client-a resource for 5s; at 2s heal client-a resource; \
+                 at 3s cut client-a resource";
+    let case = Case::new(&[("x", 0)]).client("client-a", "0s", "sleep 9s; write x = 1");
+    case.edits(edits).expect("x == 0");
+}
+
+#[test]
+fn a_statement_or_a_message_that_a_cut_holds_back_is_never_applied() {
+    let table = Case::new(&[]).system("postgres").table("t", "n").row("t", &[]);
+    let update = table.client("client-a", "0s", "UPDATE t SET n = 1 WHERE id = 1");
+    let produce = Case::new(&[]).system("kafka").client("client-a", "0s", "produce 1");
+    for (case, server) in [(update, "postgres"), (produce, "broker")] {
+        let run = case.edits(&format!("at 0s cut client-a {server}")).run();
+        assert_eq!(word(&run), "Write never applied.");
+    }
+}
+
+#[test]
+fn a_handler_can_end_a_program_that_has_been_stopped() {
+    let case = Case::new(&[("x", 0)]).set("renew.failure", "stop");
+    let mut case = case.client("client-a", "0s", "acquire; work 11s; check; sleep 5s");
+    let client = case.scenario.clients.get_mut("client-a").expect("the client exists");
+    client.on.insert("lost".into(), crate::support::lines("stop main; write x = 1"));
+    case.expect("x == 0");
+}
+
+#[test]
 fn a_holder_that_does_not_heed_a_refused_renewal_acts_on() {
     let overlap = |a: &str| {
         let case = Case::new(&[("x", 0)]).client("client-a", "0s", a).client(

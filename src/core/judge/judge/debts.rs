@@ -21,6 +21,11 @@ impl Judge {
                 self.out.unmade.extend(task.unmade.map(|event| (key.0, event)));
             }
         }
+        for &section in self.statements.values().filter(|own| self.exits.contains_key(&own.client))
+        {
+            let (task, state) = (self.tasks.of(section), self.sections.state(section));
+            self.out.unanswered.extend(task.still_lacks(section, state).then_some(section.client));
+        }
         for work in self.missed_work(end, ahead) {
             *self.out.verdict.missed_work.get_or_insert(0) += 1;
             let is_begun = self.ledger.get(&work).is_some_and(|tally| tally.has_effect);
@@ -189,7 +194,7 @@ impl Judge {
     }
 
     /// Whether a job that never began is missing. A client may have read that it need not run.
-    fn is_owed(&self, is_for_job: &dyn Fn(&Duty) -> bool) -> bool {
+    pub(super) fn is_owed(&self, is_for_job: &dyn Fn(&Duty) -> bool) -> bool {
         let duties = || self.setup.duties.iter().filter(|duty| is_for_job(duty));
         let is_disturbed = |duty: &Duty| self.disturbed.contains(&duty.client);
         let decided = duties().any(|duty| {

@@ -104,10 +104,13 @@ impl Judge {
     /// A section has an effect. `again` says that this very effect has happened before.
     pub(super) fn perform(&mut self, id: EventId, section: Section, again: bool) {
         let (named, is_first) = self.credit(section);
-        let performers = named.and_then(|work| self.ledger.get(&work)).map(|t| t.performers.len());
-        if let Some(work) = named.filter(|_| again || is_first && performers > Some(1)) {
+        if let Some(work) = named.filter(|work| again || is_first && self.is_done_twice(*work)) {
             self.duplicate(id, section, work);
         }
+    }
+
+    pub(super) fn is_done_twice(&self, work: Work) -> bool {
+        self.ledger.get(&work).is_some_and(|tally| tally.performers.len() > 1)
     }
 
     /// Counts a section as a performer of its work. Returns the named work, and whether this is the
@@ -164,8 +167,7 @@ impl Judge {
         let Some(section) = op.or_else(|| self.statements.remove(&msg)) else { return };
         self.sections.landed(section);
         let (task, state) = (self.tasks.of(section), self.sections.state(section));
-        let is_wanted = state.closed != Some(SectionEnd::Aborted) && !task.is_past(section);
-        if state.has_unapplied() && is_wanted {
+        if task.still_lacks(section, state) {
             task.unmade = Some(id);
         }
         self.settle(id, section);

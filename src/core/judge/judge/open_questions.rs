@@ -8,7 +8,7 @@ use crate::judge::sections::SectionState;
 use crate::judge::stalls::ROUNDS;
 use crate::judge::terms::{Ask, SectionEnd};
 use crate::judge::verdict::{Finding, Stall};
-use crate::judge::work::Ahead;
+use crate::judge::work::{Ahead, Duty};
 use crate::sim::{EventId, Micros, ProcId};
 
 impl Judge {
@@ -18,22 +18,25 @@ impl Judge {
         let Some(ahead) = self.ahead.as_ref().filter(|ahead| !ahead.is_stuck) else { return };
         let loopers = || self.setup.rests.keys().copied();
         self.out.working = loopers().filter(|client| self.has_effects(*client, end)).collect();
-        if !self.out.stalled.is_empty() {
-            if let Some(question) = self.idle_holder(ahead, end) {
-                // Programs with jobs have said what they owe, and none of that is undone.
-                self.out.questions.extend(self.ledger.is_empty().then_some(question));
-                self.out.suspects = std::mem::take(&mut self.out.stalled);
-            }
+        if let Some(question) = self.idle_holder(ahead, end) {
+            // Programs with jobs have said what they owe, and none of that is undone.
+            let has_jobs = !self.ledger.is_empty() || !self.setup.duties.is_empty();
+            self.out.questions.extend((!has_jobs).then_some(question));
+            self.out.suspects = std::mem::take(&mut self.out.stalled);
+            return;
+        } else if self.out.stalled.iter().any(|own| own.1 != Stall::Waits) {
             return;
         }
-        let question = self.unpolled(end).or_else(|| self.busy_holder(end));
+        let waits = !self.out.stalled.is_empty();
+        let question = self.unpolled(end).or_else(|| self.busy_holder(end)).filter(|_| !waits);
         let is_quiet = !self.setup.writers.iter().any(|client| self.works(*client, end));
         let question = question.or_else(|| self.fruitless_loop(end).filter(|_| is_quiet));
         self.out.questions.extend(question.filter(|_| self.setup.final_condition.is_none()));
         // A client may have nothing to do because another one has crashed, or be about to recover.
-        let is_settled = end.since(self.progress.last_fault) >= PATIENCE
+        let is_settled = end.since(self.progress.last_fault.max(ahead.last_message_fault))
+            >= PATIENCE
             && !self.crashed.iter().any(|client| self.has_crashed(*client));
-        if is_quiet && is_settled && ahead.serves {
+        if is_quiet && is_settled && !waits && ahead.serves {
             let living = loopers().filter(|client| self.runs(*client));
             self.out.suspects = living.map(|client| (client, Stall::InVain)).collect();
         }
@@ -50,12 +53,13 @@ impl Judge {
         let only_waits =
             self.out.stalled.iter().all(|own| matches!(own.1, Stall::Outage | Stall::Waits));
         let is_long = self.out.stalled.iter().any(|own| own.1 == Stall::Outage);
+        let is_unbegun = |duty: &Duty| {
+            !duty.is_on_demand
+                && self.ledger.keys().all(|work| work.job != duty.job)
+                && self.is_owed(&|other| other.job == duty.job)
+        };
         let is_owed = self.ledger.values().any(|tally| tally.is_undone())
-            || self
-                .setup
-                .duties
-                .iter()
-                .any(|duty| self.ledger.keys().all(|work| work.job != duty.job));
+            || self.setup.duties.iter().any(is_unbegun);
         let has_failures = !self.out.blockers.is_empty() || !self.progress.rejections.is_empty();
         let is_idle = self.grants.open().all(|grant| {
             let belief = self.beliefs.get(&(grant.lock, grant.client));

@@ -39,7 +39,7 @@ impl Judge {
     fn append(&mut self, heard: Heard, attempt: Attempt, msg: MsgId, what: (LockId, i64)) {
         let Attempt { section, number, .. } = attempt;
         self.applied(heard.at, section, number);
-        let (named, _) = self.credit(section);
+        let (named, is_first) = self.credit(section);
         let source = named.or(self.sections.state(section).serves[1]);
         let origin = (source.ok_or(section), number, what);
         let first = *self.queue.origins.entry(origin).or_insert(heard.id);
@@ -55,6 +55,8 @@ impl Judge {
             self.queue.copies.push((heard.id, (what.0, log.len() - 1), message));
         } else if first != heard.id {
             self.duplicate(heard.id, section, message);
+        } else if let Some(work) = named.filter(|work| is_first && self.is_done_twice(*work)) {
+            self.duplicate(heard.id, section, work);
         }
         self.lands(heard.id, section, msg);
     }

@@ -8,7 +8,11 @@ use crate::systems::{Locks, Op, Ways, is_repeated_work, reachable};
 
 impl Compiled {
     pub(crate) fn ahead(&self, world: &World<Locks>) -> Ahead {
-        let mut ahead = Ahead { is_stuck: world.is_dry(), ..Ahead::default() };
+        let mut ahead = Ahead {
+            is_stuck: world.is_dry(),
+            last_message_fault: world.last_message_fault(),
+            ..Ahead::default()
+        };
         for client in world.unfinished() {
             let tasks = &self.plan.procs[usize::from(client.0)].tasks;
             let mut running = Vec::new();

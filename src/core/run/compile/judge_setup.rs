@@ -125,7 +125,20 @@ fn add_jobs(setup: &mut Setup, client: ProcId, lines: &[Line<Op>], tasks: &[Task
                     if let JobSubject::Period(span) = subject { Some(*span) } else { None };
                 let is_certain = !is_avoidable(lines, pc);
                 let subject = constant_subject(subject, tasks);
-                setup.duties.push(Duty { client, job: *job, subject, is_certain, period });
+                let branches = |at: &usize| {
+                    lines.get(*at).is_some_and(|line| matches!(line.instr, Instr::If(..)))
+                };
+                let is_on_demand = period.is_none()
+                    && is_repeated_work(lines, pc)
+                    && from(pc).iter().any(branches);
+                setup.duties.push(Duty {
+                    client,
+                    job: *job,
+                    subject,
+                    is_certain,
+                    is_on_demand,
+                    period,
+                });
             }
         }
     }
