@@ -40,7 +40,7 @@ pub(crate) struct Arena {
     /// When the run without a fault touches which data.
     touches: Vec<(Micros, Datum)>,
     /// False if a longer run meets a goal without any fault, such as a count of rounds.
-    gives_overtime: bool,
+    pub gives_overtime: bool,
 }
 
 /// A run in progress. A clone shares the work of its past.
@@ -91,10 +91,21 @@ impl Arena {
         self.ttl = if granted == Micros::ZERO { set_ttl } else { granted };
         let past_ttl = self.ttl.min(LONGEST_TTL).plus(Micros(until.0 / 2));
         self.longest = self.limits.longest_us.map_or(whole_seconds(until.max(past_ttl)), Micros);
-        let mut longer = self.start();
-        limit(&mut longer.world, until.plus(until).plus(self.longest));
-        let is_safe = self.finish(longer).is_none_or(|hit| hit.goal >= self.first_watched);
+        let longer = self.finish_with_overtime(&[], self.trial_overtime());
+        let is_safe = longer.is_none_or(|hit| hit.goal >= self.first_watched);
         self.gives_overtime = is_safe && self.work.get().cut_short == 0;
+    }
+
+    /// The overtime after the longest fault, if that begins at the scenario's time limit.
+    pub fn trial_overtime(&self) -> Micros {
+        self.compiled.plan.until.plus(self.longest)
+    }
+
+    /// Judges a run with this overtime, whether or not the target gets any.
+    pub fn finish_with_overtime(&self, strikes: &[Strike], overtime: Micros) -> Option<Hit> {
+        let mut fork = self.with(&self.start(), strikes);
+        limit(&mut fork.world, self.compiled.plan.until.plus(overtime));
+        self.finish(fork)
     }
 
     pub fn names(&self) -> &Names {

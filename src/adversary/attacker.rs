@@ -10,7 +10,7 @@ use crate::outlast::outlast;
 use crate::rounds::{round_leads, try_rounds};
 use crate::sampler::{random, random_single, sampling, single_leads, unreduced};
 use crate::schedule::Schedule;
-use crate::shrink::attack;
+use crate::shrink::{attack, late_failure};
 use crate::strike::{Grain, Strike};
 use crate::survey::Survey;
 
@@ -95,5 +95,6 @@ impl Attacker {
 fn shrunk(arena: &Arena, target: usize, strikes: &[Strike]) -> Option<Attack> {
     let mut found = Finding::of(arena, arena.with(&arena.start(), strikes))?;
     found.shrink(arena);
-    Some(attack(arena, target, &found.strikes, Some((found.hit, found.cause))))
+    late_failure(arena, target, &found)
+        .or_else(|| Some(attack(arena, target, &found.strikes, Some((found.hit, found.cause)))))
 }

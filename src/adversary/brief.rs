@@ -34,6 +34,9 @@ pub struct Brief {
     pub most_sampled: u64,
     /// Any attack ends the search, whatever its kind and its [cause](crate::Cause).
     pub wants_one: bool,
+    /// The clients were promised their whole time after the last fault. So a flaw that only shows
+    /// in a longer run is their own, and no fault is blamed for the time that it takes.
+    pub promises_overtime: bool,
 }
 
 /// An everyday mishap that does not count as a fault, such as a late start.
@@ -81,6 +84,7 @@ impl Brief {
             budget: BUDGET,
             most_sampled: MOST_SAMPLED,
             wants_one: false,
+            promises_overtime: false,
         }
     }
 
@@ -119,11 +123,14 @@ impl Brief {
 /// The setting with which an attack lets its run go on past the scenario's time limit.
 pub(crate) const OVERTIME: &str = "run.overtime";
 
+/// Whether an edit disturbs the run, and does not just change the design.
+pub fn is_fault(edit: &Edit) -> bool {
+    edit.setting().is_none() && !matches!(edit.fault.form, EditForm::Token)
+}
+
 /// The edits that belong to the design: no fault, and no part of an earlier attack.
 pub fn without_faults(edits: &[Edit]) -> Vec<String> {
-    let stays = |edit: &&Edit| match edit.setting() {
-        Some((key, ..)) => key != OVERTIME,
-        None => matches!(edit.fault.form, EditForm::Token),
-    };
+    let stays =
+        |edit: &&Edit| !is_fault(edit) && edit.setting().is_none_or(|set| set.0 != OVERTIME);
     edits.iter().filter(stays).map(ToString::to_string).collect()
 }

@@ -62,9 +62,16 @@ pub fn conditions_of(goal: &str, compiled: &Compiled) -> Vec<String> {
     }
     let setup = &compiled.setup;
     let has_data = setup.jobs || !setup.cells.is_empty();
-    // Without data, two holders are the only harm that a run can show.
-    let all = [("harm", has_data), ("overlap", !has_data), ("stall", true), ("missed", setup.jobs)];
+    // Without data, two holders leave no trace that `harm` could count.
+    let harm = ("harm", can_show_harm(compiled));
+    let all = [harm, ("overlap", !has_data), ("stall", true), ("missed", setup.jobs)];
     all.iter().filter(|goal| goal.1).map(|goal| goal.0.into()).collect()
+}
+
+/// Whether the scenario has data, jobs or a condition that a run can break.
+pub fn can_show_harm(Compiled { setup, .. }: &Compiled) -> bool {
+    let has_condition = setup.invariant.is_some() || setup.final_condition.is_some();
+    setup.jobs || !setup.cells.is_empty() || has_condition
 }
 
 /// A number that a condition can name.

@@ -40,11 +40,11 @@ mod trace;
 mod work;
 
 pub use attacker::Attacker;
-pub use brief::{BUDGET, Brief, Extra, MOST_FAULTS, Target, without_faults};
+pub use brief::{BUDGET, Brief, Extra, MOST_FAULTS, Target, is_fault, without_faults};
 pub use cause::{Cause, blind_writer, repeating_writer};
 pub use counted_loop::{CountedLoop, loop_around};
 pub use faults::{Allowance, Kind, Scope};
-pub use goal::{ANY_GOAL, NamedGoal, conditions_of};
+pub use goal::{ANY_GOAL, NamedGoal, can_show_harm, conditions_of};
 pub use job::{Attack, AttackFault, Job, Reply};
 pub use outcome::{Gap, SearchOutcome};
 pub use search::Search;

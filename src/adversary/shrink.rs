@@ -132,8 +132,7 @@ pub(crate) fn attack(
     let mut edits = Vec::from_iter(arena.edits(strikes).iter().map(ToString::to_string));
     let overtime = arena.overtime(strikes);
     if overtime > Micros::ZERO && !ends_in_time(arena, strikes, hit.as_ref()) {
-        let given = arena.compiled.settings.duration(OVERTIME);
-        edits.push(format!("set {OVERTIME} {}", given.plus(overtime)));
+        edits.push(overtime_edit(arena, overtime));
     }
     Attack {
         target,
@@ -143,6 +142,25 @@ pub(crate) fn attack(
         values: hit.map(|hit| hit.values).unwrap_or_default(),
         cause: cause.unwrap_or(Cause::Own),
     }
+}
+
+fn overtime_edit(arena: &Arena, overtime: Micros) -> String {
+    format!("set {OVERTIME} {}", arena.compiled.settings.duration(OVERTIME).plus(overtime))
+}
+
+/// The longer run that fails without a fault, if the finding depends on the overtime that this
+/// failure has ruled out.
+pub(crate) fn late_failure(arena: &Arena, target: usize, found: &Finding) -> Option<Attack> {
+    let due = found.strikes.iter().map(|strike| strike.end(arena.names())).max()?;
+    let is_withheld = arena.limits.promises_overtime && !arena.gives_overtime;
+    if !is_withheld || arena.finish_with_overtime(&found.strikes, due).as_ref() == Some(&found.hit)
+    {
+        return None;
+    }
+    let hit = arena.finish_with_overtime(&[], arena.trial_overtime());
+    let mut late = attack(arena, target, &[], hit.map(|hit| (hit, Cause::Own)));
+    late.edits.push(overtime_edit(arena, arena.trial_overtime()));
+    Some(late)
 }
 
 /// Whether the scenario's own time limit gives the same result, with the same clients unfinished.

@@ -2,7 +2,7 @@
 
 use lockscope_adversary::{
     Allowance, Attack, AttackFault, Brief, Cause, Gap, Kind, NamedGoal, Scope, Search,
-    SearchOutcome, blind_writer, repeating_writer,
+    SearchOutcome, blind_writer, is_fault, repeating_writer,
 };
 use lockscope_core::run::{Edit, EditTarget, Names, NodeKind, Run};
 use lockscope_core::sim::{MessageInfo, Micros};
@@ -44,10 +44,25 @@ pub fn fault_count(faults: usize) -> String {
 pub fn attack_sentence(run: &Run, attack: &Attack) -> String {
     let clauses = Vec::from_iter(attack.faults.iter().filter_map(|fault| clause(run, fault)));
     match &clauses[..] {
+        [] if has_faults(run) => "The run has only the given faults.".into(),
         [] => "The clients run undisturbed.".into(),
         [one] => format!("{}.", capital(one)),
         [most @ .., last] => format!("{}, and {last}.", capital(&most.join(", "))),
     }
+}
+
+fn has_faults(run: &Run) -> bool {
+    run.compiled.edits.iter().any(is_fault)
+}
+
+/// The run to which the adversary adds nothing.
+fn given_run(search: &Search) -> Option<Run> {
+    search.run_of(&Attack::undisturbed(search.brief.targets.first()?.edits.clone()))
+}
+
+/// What a fault of the adversary's is called, because the given run may have some already.
+fn added_fault(given: Option<&Run>) -> &'static str {
+    if given.is_some_and(has_faults) { "further fault" } else { "fault" }
 }
 
 /// One fault, as a part of a sentence.
@@ -176,11 +191,14 @@ fn runs(search: &Search) -> String {
 /// The answer of a search that is over or stopped. A pass claims only what was tried.
 pub fn answer(search: &Search) -> String {
     match search.outcome() {
-        SearchOutcome::Broken => match search.attacks[0].faults.len() {
-            0 => "This goes wrong without any fault.".into(),
-            1 => "One fault breaks this.".into(),
-            several => format!("{} together break this.", capital(&fault_count(several))),
-        },
+        SearchOutcome::Broken => {
+            let fault = added_fault(given_run(search).as_ref());
+            match search.attacks[0].faults.len() {
+                0 => format!("This goes wrong without any {fault}."),
+                1 => format!("One {fault} breaks this."),
+                several => capital(&format!("{} {fault}s together break this.", count(several))),
+            }
+        }
         SearchOutcome::Withstood => {
             format!("{} {}", pass_goal(search), pass_bounds(search, &Names::default()))
         }
@@ -240,13 +258,13 @@ pub fn pass_goal(search: &Search) -> String {
     format!("No attack found in {} that looked for {}.{flaw}", runs(search), or(&goals))
 }
 
-/// A further sentence, if the undisturbed run goes wrong in a way that was no goal.
+/// A further sentence, if the given run goes wrong in a way that was no goal.
 fn flaw_without_fault(search: &Search) -> Option<String> {
-    let run = search.run_of(&Attack::undisturbed(search.brief.targets.first()?.edits.clone()))?;
-    let Headline { ending, word: verdict, .. } = result(&run);
-    (ending.severity() >= Severity::Risk).then(|| {
-        format!(" But even without a fault, the verdict is “{}”.", verdict.trim_end_matches('.'))
-    })
+    let run = given_run(search)?;
+    let Headline { ending, word, .. } = result(&run);
+    let (fault, verdict) = (added_fault(Some(&run)), word.trim_end_matches('.'));
+    (ending.severity() >= Severity::Risk)
+        .then(|| format!(" But even without a {fault}, the verdict is “{verdict}”."))
 }
 
 /// The rest of a pass: the faults of its runs, and those that the budget did not allow.
@@ -264,7 +282,7 @@ pub fn pass_bounds(search: &Search, names: &Names) -> String {
         1 => vec![kinds, "one in a run".into()],
         most => vec![kinds, format!("up to {} in a run", count(*most))],
     };
-    if !outlasts_loops && has_lengths(search) {
+    if !outlasts_loops && has_lengths(search, faults) {
         parts.push(format!("for at most {} each", span(search.longest)));
     }
     parts.extend((!extras.is_empty()).then(|| format!("and also {}", and(&extras))));
@@ -284,8 +302,10 @@ fn rounds_left_out(search: &Search) -> &'static str {
     }
 }
 
-fn has_lengths(search: &Search) -> bool {
-    search.longest > Micros::ZERO && search.applicable.iter().any(|kind| kind.has_length())
+/// Whether the search has tried one of these that lasts for some time.
+fn has_lengths<'a>(search: &Search, allowed: impl IntoIterator<Item = &'a Allowance>) -> bool {
+    let lasts = |one: &Allowance| one.kind.has_length() && search.applicable.contains(&one.kind);
+    search.longest > Micros::ZERO && allowed.into_iter().any(lasts)
 }
 
 /// How far a search has looked, if none of its attacks shows a flaw of the program's own.
@@ -339,7 +359,7 @@ pub fn bounds(search: &Search, names: &Names) -> Vec<String> {
     let tried = search.brief.allowances().filter(|one| search.applicable.contains(&one.kind));
     let tried = Vec::from_iter(tried.map(|allowance| allowance_name(allowance, names)));
     let mut said = Vec::from_iter(titled("Allowed", &tried));
-    if !search.brief.outlasts_loops && has_lengths(search) {
+    if !search.brief.outlasts_loops && has_lengths(search, &search.brief.faults) {
         said.push(format!("No pause, delay or cut lasts longer than {}.", span(search.longest)));
     }
     said.extend(blind_spots(search));
@@ -359,7 +379,8 @@ pub fn blind_spots(search: &Search) -> Vec<String> {
     left_out.extend(
         ["duplicated messages", "clock drift", "frozen machines", "evictions"].map(String::from),
     );
-    let lengths = (search.brief.outlasts_loops && has_lengths(search)).then(|| {
+    let outlasts = search.brief.outlasts_loops && has_lengths(search, search.brief.allowances());
+    let lengths = outlasts.then(|| {
         let alone = match search.outlasted {
             Some(limit) => {
                 format!("up to about {} min, the simulator’s limit", limit.0 / 60_000_000)

@@ -2,7 +2,7 @@
 
 use lockscope_adversary::{Brief, Target};
 use lockscope_core::run::{Scenario, compile};
-use lockscope_core::sim::{Statement, sort_by_key, statements};
+use lockscope_core::sim::{Language, Statement, sort_by_key, statements};
 use lockscope_core::systems::Registry;
 use lockscope_editor::Mistake;
 
@@ -23,10 +23,34 @@ pub struct RoleMistake {
 pub fn count_lines(programs: &[String]) -> usize {
     let count = |program: &String| {
         let lines = Vec::from_iter(program.lines());
-        let has_code = |own: &&Statement<'_>| own.code.trim_start().starts_with(|c| c != '#');
-        statements(&lines).iter().filter(has_code).count()
+        statements(&lines).into_iter().filter(has_code).count()
     };
     programs.iter().map(count).sum()
+}
+
+fn has_code(statement: &Statement<'_>) -> bool {
+    statement.code.trim_start().starts_with(|c| c != '#')
+}
+
+/// A program without its comments. One that is too long to parse keeps them.
+pub fn without_comments(program: &str) -> String {
+    if Mistake::of_size(program).is_some() {
+        return program.into();
+    }
+    let bare = |Statement { code, language, .. }| match code.rsplit_once('\n') {
+        // A statement keeps the comments of its script. Code can follow one on the last line, which
+        // has the keys, and after `--[[ ]]`.
+        Some((script, last)) if language == Language::Lua => {
+            let lines = script.lines().map(|line| match line.split_once("--") {
+                Some((code, comment)) if !comment.starts_with('[') => code,
+                _ => line,
+            });
+            Vec::from_iter(lines.chain([last])).join("\n")
+        }
+        _ => code.to_string(),
+    };
+    let lines = Vec::from_iter(program.lines());
+    Vec::from_iter(statements(&lines).into_iter().filter(has_code).map(bare)).join("\n")
 }
 
 impl Problem {

@@ -13,7 +13,7 @@ mod report;
 mod requirement;
 mod words;
 
-pub use attempt::{RoleMistake, count_lines};
+pub use attempt::{RoleMistake, count_lines, without_comments};
 pub use file::{Example, ProblemFile};
 pub use model::{DataSet, Problem, Role};
 pub use report::{Failure, Pass, Report, RoleMark, ShownRun, Verdict};

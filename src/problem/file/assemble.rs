@@ -44,10 +44,11 @@ pub(super) fn problem(file: &str, form: &Form, scenario: &Scenario) -> Result<Pr
     let (roles, limits) = (roles(form)?, limits(&form.adversary)?);
     let data_sets = (0..form.data.len()).map(|index| data_set(form, index, scenario, &roles));
     let data_sets = data_sets.collect::<Result<Vec<_>, _>>()?;
+    let has_par = form.right.iter().any(|right| right.par != Some(false));
     let lines = form
         .right
         .iter()
-        .filter(|right| right.par != Some(false))
+        .filter(|right| right.par != Some(false) || !has_par)
         .map(|right| count_lines(&Vec::from_iter(right.programs.values().cloned())));
     Ok(Problem {
         id: if stem.is_empty() { "problem" } else { id_of_stem(&stem) }.into(),
@@ -143,6 +144,7 @@ fn limits(form: &AdversaryForm) -> Result<Brief, Flaw> {
         budget: form.budget.unwrap_or(BUDGET),
         most_sampled: MOST_SAMPLED,
         wants_one: true,
+        promises_overtime: true,
     })
 }
 

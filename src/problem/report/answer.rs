@@ -62,6 +62,9 @@ fn breaks(search: &Search, attack: &Attack) -> String {
     let extras = extras.into_iter().map(|kind| extra_name(kind).into());
     let what = capital(&and(&Vec::from_iter(faults.map(fault_count).into_iter().chain(extras))));
     match attack.faults.len() {
+        0 if attack.edits.len() > search.brief.targets[attack.target].edits.len() => {
+            "Your program fails in a longer run, even without a fault.".into()
+        }
         0 => "Your program fails even without a fault.".into(),
         1 => format!("{what} breaks your program."),
         _ => format!("{what} together break your program."),

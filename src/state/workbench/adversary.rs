@@ -1,7 +1,8 @@
 //! *Attack this run*: the learner's choices, and the way from an attack to its run.
 
 use lockscope_adversary::{
-    ANY_GOAL, Allowance, Attack, Brief, Cause, Kind, Scope, Target, conditions_of, without_faults,
+    ANY_GOAL, Allowance, Attack, Brief, Cause, Kind, Scope, Target, can_show_harm, conditions_of,
+    without_faults,
 };
 use lockscope_core::run::{Compiled, Run};
 use lockscope_core::sim::sort_by_key;
@@ -22,13 +23,12 @@ pub struct Choices {
 
 /// The goals that a scenario can meet, each with its label. The first is the default.
 pub fn goals(compiled: &Compiled) -> Vec<(String, String)> {
-    let setup = &compiled.setup;
     let all = [
         (ANY_GOAL, strings::GOAL_ANY, true),
-        ("harm", strings::GOAL_HARM, setup.jobs || !setup.cells.is_empty()),
+        ("harm", strings::GOAL_HARM, can_show_harm(compiled)),
         ("overlap", strings::GOAL_OVERLAP, true),
         ("stall", strings::GOAL_STALL, true),
-        ("missed", strings::GOAL_MISSED, setup.jobs),
+        ("missed", strings::GOAL_MISSED, compiled.setup.jobs),
     ];
     all.iter().filter(|goal| goal.2).map(|goal| (goal.0.into(), goal.1.into())).collect()
 }

@@ -68,6 +68,26 @@ fn no_fault_is_blamed_for_harm_that_happens_anyway() {
 }
 
 #[test]
+fn a_given_fault_is_not_denied() {
+    let mut case = tellers(DEPOSIT);
+    case.edits.push("pause client-a before write#1 for 12s".into());
+    let search = searched(&brief(&case, "kill", 1, "harm"));
+    assert_eq!(words::answer(&search), "This goes wrong without any further fault.");
+    let said = words::attack_sentence(&case.run(), &search.attacks[0]);
+    assert_eq!(said, "The run has only the given faults.");
+    let answer = words::answer(&searched(&brief(&case, "", 1, "stall")));
+    assert!(answer.contains("But even without a further fault"), "{answer}");
+}
+
+#[test]
+fn any_goal_has_a_condition_without_data_and_two_holders_too() {
+    let case = Case::new(&[]).client("client-a", "0s", "acquire; work 1s; release");
+    let any = brief(&case.at_end("done == 2"), "kill", 1, "any");
+    assert_eq!(any.targets[0].goals, ["harm", "overlap", "stall"]);
+    assert!(!searched(&any).has_passed());
+}
+
+#[test]
 fn two_short_pauses_do_what_one_cannot() {
     let short = |most| Brief {
         longest_us: Some(4_000_000),

@@ -4,7 +4,7 @@ use std::ops::ControlFlow;
 
 use lockscope_adversary::{Search, search_on_all_cores};
 use lockscope_diagram::{Role, Shape};
-use lockscope_problem::{Problem, Report, Verdict};
+use lockscope_problem::{Problem, ProblemFile, Report, Verdict};
 use lockscope_site::Folder;
 use lockscope_state::problem::stage_of;
 
@@ -155,6 +155,34 @@ fn an_endless_loop_is_named_by_its_line() {
     fails(12, "stop|loop; end", "so the relay never");
     fails(1, "loop; sleep 1us; end", "Line 2 repeats too often");
     fails(1, "loop; sleep 1s; end", "After 17 s, Teller A has not left the loop around line 2");
+}
+
+#[test]
+fn no_fault_is_blamed_for_what_goes_wrong_in_any_longer_run() {
+    let teller = "BEGIN; INSERT INTO deposits (id) VALUES (:me); \
+        INSERT INTO outbox (deposit) VALUES (:me); COMMIT";
+    let relay = "loop; SELECT id AS row, deposit FROM outbox ORDER BY id LIMIT 1; \
+        if ok; mail(deposit); DELETE FROM outbox WHERE id = :row; else; IDLE; end; end";
+    for (idle, words) in [
+        ("repeat 200; sleep 1ms; end", "repeats too often"),
+        ("sleep 1s; if now() > 25000; mail(0); end", "no deposit’s id"),
+    ] {
+        let said = fails(12, &format!("{teller}|{}", relay.replace("IDLE", idle)), words);
+        assert!(said.starts_with("Your program fails in a longer run"), "{said}");
+    }
+}
+
+#[test]
+fn a_pass_names_no_length_of_a_crash_and_no_par_of_0() {
+    let manual = include_str!("../../../docs/problem-format.md");
+    let text = manual.split("```toml").nth(1).unwrap().split("```").next().unwrap();
+    let text = text.replace("[[right]]", "[[right]]\npar = false");
+    let ProblemFile { problem, examples } = ProblemFile::read("a.toml", text.as_bytes()).unwrap();
+    let brief = problem.brief(&examples[1].programs).unwrap();
+    let search = search_on_all_cores(&brief, |_| ControlFlow::Continue(())).unwrap();
+    let Report { headline, .. } = Report::of(&problem, &examples[1].programs, &search);
+    assert!(headline.ends_with("up to two in a run, and also a late start."), "{headline}");
+    assert_eq!(problem.par, 5);
 }
 
 #[test]
