@@ -97,7 +97,11 @@ pub fn gradescope(book: &Gradebook, rows: &[Row], site: &str) -> String {
             notes.extend(index.and_then(|row| book.uncounted_passes(row)).map(|one| one.text));
         }
         [] => notes.push("No file has answers to this assignment.".into()),
-        _ => notes = vec!["The files have the names of several students. Hand in one file.".into()],
+        _ => {
+            notes = vec![
+                "The files have the names or numbers of several students. Hand in one file.".into(),
+            ]
+        }
     }
     let score = tests.iter().map(|test| test.score).sum();
     let results = Results {

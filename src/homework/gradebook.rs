@@ -28,7 +28,7 @@ pub struct Gradebook {
     /// Whether one student has handed in all files. Equal names then are enough to replace a file.
     pub is_one_upload: bool,
     /// A row may stand for many files.
-    files: usize,
+    files: Vec<HandedIn>,
     /// The answers that are graded without a row.
     without_row: Vec<Cell>,
     /// By task.
@@ -48,16 +48,25 @@ impl Gradebook {
     /// A table without rows. `tasks` has one entry for each item.
     pub fn new(assignment: Assignment, tasks: Vec<Task>) -> Gradebook {
         let outcomes = tasks.iter().map(|_| Table::default()).collect();
-        let (rows, without_row) = (Vec::new(), Vec::new());
-        Gradebook { assignment, tasks, rows, is_one_upload: false, files: 0, without_row, outcomes }
+        let (rows, files, without_row) = Default::default();
+        Gradebook { assignment, tasks, rows, is_one_upload: false, files, without_row, outcomes }
     }
 
     /// Replaces the rows. Known answers keep their grades, and a failed grading is tried again.
     pub fn set_files(&mut self, files: &[HandedIn]) {
-        self.files = files.len();
-        self.rows = rows(&self.assignment, &self.tasks, &strays::folded(files), self.is_one_upload);
-        identical::mark_groups(&self.tasks, &mut self.rows);
+        self.files = files.into();
+        self.make_rows();
         self.try_again();
+    }
+
+    fn make_rows(&mut self) {
+        let files = strays::folded(&self.files);
+        let has_failed = |task, answer: &Answer| {
+            let outcome = self.outcome_of(task, Some(answer));
+            outcome.is_some_and(|one| !matches!(one.grade, Grade::Passed | Grade::Ungraded))
+        };
+        self.rows = rows(&self.assignment, &self.tasks, &files, self.is_one_upload, has_failed);
+        identical::mark_groups(&self.tasks, &mut self.rows);
     }
 
     /// Replaces the answers that are graded without a row. Returns whether they are others.
@@ -83,7 +92,7 @@ impl Gradebook {
         match self.tasks[task].brief(&answer) {
             Ok(brief) => Some(Job { brief, task, answer }),
             Err(outcome) => {
-                self.outcomes[task].insert(answer, outcome);
+                self.record(task, answer, outcome);
                 None
             }
         }
@@ -92,7 +101,15 @@ impl Gradebook {
     /// Takes a job's search, or `None` if that has failed.
     pub fn finish(&mut self, Job { task, answer, .. }: Job, search: Option<&Search>) {
         let outcome = self.tasks[task].outcome(&answer, search);
+        self.record(task, answer, outcome);
+    }
+
+    fn record(&mut self, task: usize, answer: Answer, outcome: Outcome) {
         self.outcomes[task].insert(answer, outcome);
+        // Where an answer from *My work* has failed, the file's next one takes its place.
+        if self.is_done() {
+            self.make_rows();
+        }
     }
 
     /// `None` while the answer waits.
@@ -170,8 +187,9 @@ impl Gradebook {
     pub fn summary(&self) -> String {
         let count = |has: &dyn Fn(&&Row) -> bool| self.rows.iter().filter(has).count() as u32;
         let students = tally(count(&|row| row.counts && self.score(row).is_some()), "student");
-        let graded = format!("Graded {students} from {}.", tally(self.files as u32, "file"));
-        let graded = match self.files as u32 - count(&|row| self.score(row).is_some()) {
+        let files = self.files.len() as u32;
+        let graded = format!("Graded {students} from {}.", tally(files, "file"));
+        let graded = match files - count(&|row| self.score(row).is_some()) {
             0 => graded,
             odd => format!("{graded} {} could not be graded.", tally(odd, "file")),
         };

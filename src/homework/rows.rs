@@ -1,6 +1,6 @@
 //! Gives each file a row, and decides which file of a student counts.
 
-use lockscope_core::sim::{Set, Table, sort_by_key};
+use lockscope_core::sim::{Set, Table, sort, sort_by_key};
 
 use crate::assignment::{Assignment, Item};
 use crate::identity::Identity;
@@ -71,15 +71,17 @@ pub(crate) fn rows(
     tasks: &[Task],
     files: &[HandedIn],
     is_one_upload: bool,
+    has_failed: impl Fn(usize, &Answer) -> bool,
 ) -> Vec<Row> {
-    let mut rows = Vec::from_iter(files.iter().map(|file| row(assignment, tasks, file)));
+    let mut rows =
+        Vec::from_iter(files.iter().map(|file| row(assignment, tasks, file, &has_failed)));
     sort_by_key(&mut rows, |row| {
         (row.may_be_other_week, u64::MAX - row.saved_ms, row.file.clone())
     });
     let (odd, mut graded): (Vec<_>, Vec<_>) =
         rows.into_iter().partition(|row| row.cells.is_empty());
-    forget_false_accounts(&mut graded);
-    let mut students = students(graded, is_one_upload);
+    forget_false_accounts(&mut graded, is_one_upload);
+    let mut students = students(&graded, is_one_upload);
     students.iter_mut().for_each(|own| count_the_last(own));
     students.extend(odd.into_iter().map(|row| vec![row]));
     sort_by_key(&mut students, |own| {
@@ -88,39 +90,45 @@ pub(crate) fn rows(
     students.concat()
 }
 
-fn forget_false_accounts(rows: &mut [Row]) {
+/// In one upload, the student has chosen each file's name.
+fn forget_false_accounts(rows: &mut [Row], is_one_upload: bool) {
     let mut names: Table<String, Set<String>> = Table::default();
     for Row { identity, .. } in &*rows {
         names.entry(identity.account.clone()).or_default().insert(identity.name.clone());
     }
     for Row { identity, .. } in rows {
-        if names.get(&identity.account).is_some_and(|all| all.len() > MOST_NAMES_OF_ACCOUNT) {
+        let names = names.get(&identity.account);
+        if is_one_upload || names.is_some_and(|all| all.len() > MOST_NAMES_OF_ACCOUNT) {
             identity.account.clear();
         }
     }
 }
 
 /// The rows of each student, in their given order.
-fn students(rows: Vec<Row>, is_one_upload: bool) -> Vec<Vec<Row>> {
-    let mut by_name: Table<String, Vec<Vec<Row>>> = Table::default();
-    for row in rows {
-        let namesakes = by_name.entry(row.identity.name.clone()).or_default();
+fn students(rows: &[Row], is_one_upload: bool) -> Vec<Vec<Row>> {
+    let mut by_name: Table<&str, Vec<Vec<usize>>> = Table::default();
+    for (index, row) in rows.iter().enumerate() {
+        let namesakes = by_name.entry(&row.identity.name).or_default();
         let is_linked = |other: &Row| {
             is_one_upload
                 || other.identity.shares_an_id(&row.identity)
                 || other.identity.shares_a_profile(&row.identity)
-                || other.is_copy_of(&row)
+                || other.is_copy_of(row)
         };
-        let is_own = |own: &&mut Vec<Row>| {
-            own.iter().any(is_linked)
-                && !own.iter().any(|other| other.identity.contradicts(&row.identity))
-        };
-        match namesakes.iter_mut().find(is_own) {
-            Some(own) => own.push(row),
-            None => namesakes.push(vec![row]),
-        }
+        let contradict = |a: &usize, b: &usize| rows[*a].identity.contradicts(&rows[*b].identity);
+        // One file can link several that had nothing in common.
+        let mut own = vec![index];
+        namesakes.retain(|others| {
+            let joins = others.iter().any(|other| is_linked(&rows[*other]))
+                && !others.iter().any(|other| own.iter().any(|one| contradict(one, other)));
+            own.extend(others.iter().filter(|_| joins));
+            !joins
+        });
+        sort(&mut own);
+        namesakes.insert(namesakes.partition_point(|others| *others < own), own);
     }
-    by_name.into_iter().flat_map(|(_, namesakes)| namesakes).collect()
+    let all = by_name.into_values().flatten();
+    all.map(|own| own.into_iter().map(|index| rows[index].clone()).collect()).collect()
 }
 
 /// `own` has the file that counts first.
@@ -152,7 +160,12 @@ fn name_order(name: &str) -> Vec<u8> {
     key
 }
 
-fn row(assignment: &Assignment, tasks: &[Task], HandedIn { file, content }: &HandedIn) -> Row {
+fn row(
+    assignment: &Assignment,
+    tasks: &[Task],
+    HandedIn { file, content }: &HandedIn,
+    has_failed: impl Fn(usize, &Answer) -> bool,
+) -> Row {
     let row = Row { file: file.clone(), ..Row::default() };
     let submission = match content {
         Ok(submission) => submission,
@@ -160,9 +173,10 @@ fn row(assignment: &Assignment, tasks: &[Task], HandedIn { file, content }: &Han
     };
     let row =
         Row { name: submission.name.clone(), student_id: submission.student_id.clone(), ..row };
-    let tasks = assignment.items.iter().zip(tasks);
-    let answers = tasks.map(|(item, task)| submission.answer_to(item, task));
-    let cells = answers.enumerate().map(|(task, answer)| Cell { task, answer, group: None });
+    let cells = assignment.items.iter().zip(tasks).enumerate().map(|(index, (item, task))| {
+        let answer = submission.best_answer(item, task, |one| has_failed(index, one));
+        Cell { task: index, answer, group: None }
+    });
     let cells = Vec::from_iter(cells);
     let mut named = Assignment::read(&submission.assignment);
     // Saved work has the answers to all assignments, whichever its student has opened last.

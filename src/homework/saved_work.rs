@@ -3,19 +3,21 @@
 //! That file is a copy of the browser's storage. `web/browser/versioned_draft.rs` explains its keys.
 
 use lockscope_core::sim::Table;
-use lockscope_lesson::input;
 use lockscope_state::problem::{ProblemLink, page_id};
 use lockscope_state::saved_work::versions::Versions;
 use lockscope_state::saved_work::work_file::DRAFT;
 
 use crate::assignment::{Item, LONGEST_NAME, one_line};
 use crate::strings;
-use crate::submission::{Answer, Submission};
+use crate::submission::{Answer, Submission, json_text};
 use crate::task::Task;
+
+/// One browser keeps no more. Each may cost a search, so an edited file gets no more either.
+const MOST_CANDIDATES: usize = 16;
 
 /// What the file says about its student, with all of its drafts.
 pub(crate) fn submission(bytes: &[u8]) -> Result<Submission, String> {
-    let text = input::text(bytes).map_err(|_| strings::DAMAGED)?;
+    let text = json_text(bytes)?;
     let json: serde_json::Value = serde_json::from_str(&text).map_err(|_| strings::DAMAGED)?;
     let stored = json["stored"].as_object().into_iter().flatten();
     let drafts: Table<String, String> = stored
@@ -34,9 +36,11 @@ pub(crate) fn submission(bytes: &[u8]) -> Result<Submission, String> {
     let times = versions.filter_map(|all| all.all().iter().map(|one| one.saved_ms).max());
     let times = times.chain(below("changed.").filter_map(|time| time.parse().ok()));
     let note = |name: &str| drafts.get(&format!("homework.{name}")).cloned();
+    // A code page garbles a name, but not the copy in the last download, which is ASCII.
+    let name = note("name").filter(|name| !name.contains('\u{fffd}') || last.name.is_empty());
     Ok(Submission {
         assignment: note("opened").unwrap_or(last.assignment),
-        name: one_line(&note("name").unwrap_or(last.name), LONGEST_NAME),
+        name: one_line(&name.unwrap_or(last.name), LONGEST_NAME),
         student_id: one_line(&note("id").unwrap_or(last.student_id), LONGEST_NAME),
         profiles: note("profiles").unwrap_or_default(),
         saved_ms: times.fold(last.saved_ms, u64::max),
@@ -46,27 +50,43 @@ pub(crate) fn submission(bytes: &[u8]) -> Result<Submission, String> {
 }
 
 impl Submission {
-    /// The answer to a task. Among drafts, it is the one that a download would have had: the last
-    /// pass, or else the last attempt.
+    /// The answer to a task, before any has been graded.
     pub fn answer_to(&self, item: &Item, task: &Task) -> Option<Answer> {
-        let best = |name: &str| {
-            let versions = Versions::read(self.drafts.get(&format!("versions.{name}"))?)?;
-            Some(versions.candidates().first()?.texts.clone())
-        };
-        let kept = match task {
-            Task::Problem(problem) => best(&page_id(&problem.id)).or_else(|| {
+        self.best_answer(item, task, |_| false)
+    }
+
+    /// Among drafts, it is the one that a download would have had: the last pass that is not known
+    /// to fail today, or else the last attempt.
+    pub(crate) fn best_answer(
+        &self,
+        item: &Item,
+        task: &Task,
+        has_failed: impl Fn(&Answer) -> bool,
+    ) -> Option<Answer> {
+        let (name, draft) = match task {
+            Task::Problem(problem) => {
                 let (link, starters) = (ProblemLink::default(), problem.starters());
                 let typed = |role| self.drafts.get(&link.draft_key(problem, role));
                 let texts = (0..starters.len()).map(|role| typed(role).unwrap_or(&starters[role]));
-                Some(Vec::from_iter(texts.cloned())).filter(|texts| *texts != starters)
-            }),
+                let texts = Vec::from_iter(texts.cloned());
+                (page_id(&problem.id), (texts != starters).then_some(texts))
+            }
             Task::Exercise(..) => {
                 let name = format!("homework.{item}");
-                let text = best(&name).map(|texts| texts.concat());
-                let text = text.or_else(|| self.drafts.get(&name).cloned());
-                text.map(|text| text.lines().map(String::from).collect())
+                let draft = self.drafts.get(&name).map(|text| vec![text.clone()]);
+                (name, draft)
             }
         };
+        let answer = |texts: &Vec<String>| match task {
+            Task::Problem(_) => texts.clone(),
+            Task::Exercise(..) => texts.concat().lines().map(String::from).collect(),
+        };
+        let versions = self.drafts.get(&format!("versions.{name}"));
+        let versions = versions.and_then(|list| Versions::read(list)).unwrap_or_default();
+        let passes = versions.candidates().into_iter().take(MOST_CANDIDATES);
+        let mut passes = passes.map(|one| answer(&one.texts));
+        let holds = passes.clone().find(|one| !has_failed(one));
+        let kept = holds.or_else(|| draft.as_ref().map(answer)).or_else(|| passes.next());
         kept.or_else(|| self.answers.get(&item.to_string()).cloned())
     }
 }

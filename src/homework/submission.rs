@@ -74,10 +74,7 @@ impl Submission {
     /// # Errors
     /// Says why the bytes are no homework.
     pub fn read(bytes: &[u8]) -> Result<Submission, String> {
-        if bytes.len() as u64 > input::MOST_BYTES {
-            return Err(strings::TOO_LARGE.into());
-        }
-        let text = input::text(bytes).unwrap_or_else(|_| input::ascii_of(bytes));
+        let text = json_text(bytes)?;
         if text.trim().is_empty() {
             return Err(strings::EMPTY.into());
         }
@@ -93,6 +90,20 @@ impl Submission {
             [&read.name, &read.student_id].map(|text| one_line(text, LONGEST_NAME));
         Ok(Submission { name, student_id, ..read })
     }
+}
+
+/// Decodes a student's file. A code page loses all but its ASCII.
+pub(crate) fn json_text(bytes: &[u8]) -> Result<String, &'static str> {
+    if bytes.len() as u64 > input::MOST_BYTES {
+        return Err(strings::TOO_LARGE);
+    }
+    // The opening brace shows the byte order of UTF-16 that lacks its mark.
+    let mark: &[u8] = match bytes {
+        [b'{', 0, ..] => b"\xff\xfe",
+        [0, b'{', ..] => b"\xfe\xff",
+        _ => b"",
+    };
+    Ok(input::text(&[mark, bytes].concat()).unwrap_or_else(|_| input::ascii_of(bytes)))
 }
 
 /// The assignments that the files name. The one with the most students comes first, in the revision

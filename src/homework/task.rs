@@ -6,7 +6,7 @@ use lockscope_core::sim::sort;
 use lockscope_core::systems::Registry;
 use lockscope_lesson::{Lesson, Level, unmet};
 use lockscope_narrate::overflowed;
-use lockscope_problem::{Failure, Problem, Report, Verdict};
+use lockscope_problem::{Failure, Problem, Report, Verdict, without_comments};
 use lockscope_state::problem::{ProblemLink, page_id};
 
 use crate::assignment::one_line;
@@ -160,8 +160,8 @@ fn overflow(
 
 pub(crate) fn essence(answer: &[String], is_program: bool) -> Vec<String> {
     let bare = |text: &String| {
-        let code = text.lines().flat_map(|line| line.split(|c| is_program && c == '#').next());
-        String::from_iter(code.flat_map(str::split_whitespace))
+        let code = if is_program { &without_comments(text) } else { text };
+        String::from_iter(code.split_whitespace())
     };
     let mut parts = Vec::from_iter(answer.iter().map(bare));
     if !is_program {

@@ -5,7 +5,7 @@ use lockscope_homework::{
     Assignment, HandedIn, Item, Submission, named_assignments, strings, unpack,
 };
 
-use super::support::{RIGHT, assignment, other_assignment, submission, zipped};
+use super::support::{RIGHT, assignment, other_assignment, saved_work, submission, zipped};
 
 fn content(bytes: &[u8]) -> Result<Submission, String> {
     let [file] = unpack("any.pdf", bytes).try_into().expect("one row");
@@ -56,6 +56,18 @@ fn a_file_is_the_same_in_each_encoding() {
 }
 
 #[test]
+fn saved_work_outlasts_another_encoding_too() {
+    let name = |bytes: Vec<u8>| content(&bytes).unwrap().name;
+    let text = saved_work(&[("homework.name", "Zoë “李”")]);
+    for order in [u16::to_le_bytes, u16::to_be_bytes] {
+        assert_eq!(name(text.encode_utf16().flat_map(order).collect()), "Zoë “李”");
+    }
+    let download = submission("Zoë", &[]).write();
+    let text = saved_work(&[("homework.name", "Zoë"), ("homework.downloaded.1", &download)]);
+    assert_eq!(name(text.chars().map(|c| u8::try_from(c).unwrap()).collect()), "Zoë");
+}
+
+#[test]
 fn each_odd_file_names_its_cause_and_stops_no_other() {
     let good = submission("Ada", &[RIGHT]).write();
     let inner = zipped(&[("a.txt", good.as_bytes()), ("__MACOSX/._a.txt", b"x")]);
@@ -63,6 +75,7 @@ fn each_odd_file_names_its_cause_and_stops_no_other() {
     for (bytes, cause) in [
         (Vec::new(), strings::EMPTY),
         (vec![b' '; 1_100_000], strings::TOO_LARGE),
+        (saved_work(&[("long", &"x".repeat(1_100_000))]).into(), strings::TOO_LARGE),
         (b"%PDF\xe2\0".into(), strings::NO_HOMEWORK),
         (good[..60].into(), strings::DAMAGED),
         (good.replacen(":1,", ":2,", 1).into(), strings::NEWER_FILE),

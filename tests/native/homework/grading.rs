@@ -8,7 +8,8 @@ use lockscope_lesson::SourceText;
 use lockscope_problem::ProblemFile;
 
 use super::support::{
-    DELAY, PAUSE, RIGHT, WRONG, grade, gradebook, numbered, other_assignment, submission,
+    DELAY, PAUSE, RIGHT, WRONG, grade, gradebook, numbered, other_assignment, saved_work,
+    submission,
 };
 use crate::support::{cases, lessons};
 
@@ -59,6 +60,33 @@ fn only_an_answer_with_a_time_of_its_own_is_marked_as_identical() {
         book(&["Ada", "Bo"].map(|name| submission(name, &[name, edit]).write())).groups().len()
     };
     assert_eq!([groups(PAUSE), groups("at 1234ms cut client-a resource for 12s")], [0, 1]);
+}
+
+#[test]
+fn programs_are_identical_if_only_their_comments_differ() {
+    for (program, groups) in [
+        ("# WORD\nsleep 1s # WORD", 1),
+        ("-- WORD\nBEGIN -- WORD\nCOMMIT /* WORD */", 1),
+        ("EVAL \"\n-- WORD\nreturn 1 -- WORD\n\" 0 # WORD", 1),
+        ("EVAL \"return #KEYS\" 1 WORD", 0),
+        ("EVAL \"\n--[[ why ]] return 'WORD'\n\" 0", 0),
+    ] {
+        let file = |name| submission(name, &[&program.replace("WORD", name)]).write();
+        assert_eq!(book(&["Ada", "Bo"].map(file)).groups().len(), groups, "{program}");
+    }
+}
+
+#[test]
+fn saved_work_is_graded_on_the_answer_that_a_download_would_have() {
+    let key = "homework.lease-expiration.1.challenge";
+    let version = |text, ms| format!(r#"{{"texts":["{text}"],"status":"passed","saved_ms":{ms}}}"#);
+    for (earlier, draft, score) in [(DELAY, "nonsense", 1), ("x", DELAY, 1), ("x", "nonsense", 0)] {
+        let versions = format!("[{},{}]", version(PAUSE, 2), version(earlier, 1));
+        let mut book =
+            book(&[saved_work(&[(key, draft), (&format!("versions.{key}"), &versions)])]);
+        grade(&mut book);
+        assert_eq!(book.score(&book.rows[0]), Some(score), "{earlier}, {draft}");
+    }
 }
 
 #[test]

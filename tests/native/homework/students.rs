@@ -183,3 +183,36 @@ fn a_zipped_project_has_one_row_and_hides_no_other_file() {
     "#]]
     .assert_eq(&rows);
 }
+
+#[test]
+fn a_file_joins_two_that_have_nothing_in_common_in_any_order() {
+    let files = [("701", "p1"), ("", "p2"), ("701", "p2")];
+    for times in [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]] {
+        let files = files.into_iter().zip(times).map(|((number, profile), saved_ms)| {
+            let own = numbered("Ada", number, &[]);
+            HandedIn::new("a.json", Ok(Submission { saved_ms, profiles: profile.into(), ..own }))
+        });
+        let rows = gradebook(&Vec::from_iter(files)).rows;
+        let rows = Vec::from_iter(rows.iter().map(|row| (row.saved_ms, row.counts)));
+        assert_eq!(rows, [(3, true), (2, false), (1, false)], "{times:?}");
+    }
+}
+
+#[test]
+fn a_file_without_a_number_does_not_join_two_numbers() {
+    let file = |(number, saved_ms)| {
+        let own = Submission { saved_ms, profiles: "p".into(), ..numbered("Ada", number, &[]) };
+        HandedIn::new("a.json", Ok(own))
+    };
+    let book = gradebook(&[("701", 3), ("702", 2), ("", 1)].map(file));
+    assert_eq!(book.rows.iter().filter(|row| row.counts).count(), 2);
+}
+
+#[test]
+fn the_names_of_the_files_in_one_upload_are_no_accounts() {
+    let file = |name| HandedIn::new(name, Ok(submission("Ada", &[])));
+    let mut book = gradebook(&[]);
+    book.is_one_upload = true;
+    book.set_files(&["hw_3_1_final.json", "hw_4_1_final.json"].map(file));
+    assert_eq!(book.rows.iter().filter(|row| row.counts).count(), 1);
+}

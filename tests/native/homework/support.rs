@@ -75,3 +75,10 @@ pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     }
     zip.finish().unwrap().into_inner()
 }
+
+/// A file from *My work*.
+pub fn saved_work(drafts: &[(&str, &str)]) -> String {
+    let entry = |(key, text): &(&str, &str)| (format!("lockscope.draft.{key}"), (*text).into());
+    let stored = serde_json::Map::from_iter(drafts.iter().map(entry));
+    serde_json::json!({ "lockscope": 2, "stored": stored }).to_string()
+}
