@@ -91,9 +91,7 @@ impl State {
         let compiled = &self.show().run.compiled;
         let fits = |defence: &Defence| {
             parsed_edit(&compiled.names, &defence.edit.text).is_some_and(|edit| {
-                edit.setting().is_none_or(|(key, value, _)| {
-                    (*compiled.settings).clone().set(key, value).is_ok()
-                })
+                edit.setting().is_none_or(|(key, value, _)| compiled.allows_setting(key, value))
             })
         };
         self.lesson().defences.iter().enumerate().filter(|(_, defence)| fits(defence)).collect()

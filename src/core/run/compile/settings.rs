@@ -1,6 +1,7 @@
 //! Compiles the settings of a scenario and the edits that change them.
 
 use super::builder::{Builder, place_of};
+use super::compiled::Compiled;
 use crate::run::edit::Edit;
 use crate::run::names::{Names, NodeKind};
 use crate::run::scenario::Scenario;
@@ -30,6 +31,15 @@ pub(super) fn defaults(system: &dyn System, scenario: &Scenario) -> Settings {
     Settings::defaults(system.settings(), system.presets())
         .with_locks(&scenario.locks)
         .with_stored(stored)
+}
+
+impl Compiled {
+    /// Whether an edit can give a setting this value in this scenario.
+    pub fn allows_setting(&self, key: &str, value: &str) -> bool {
+        let builder = Builder { errors: Vec::new(), scenario: &self.scenario };
+        (*self.settings).clone().set(key, value).is_ok()
+            && builder.unfit(&self.settings, key, value).is_none()
+    }
 }
 
 impl Builder<'_> {
