@@ -11,7 +11,7 @@ const RUNS: &str = "What the runs show";
 
 /// A row of the table.
 pub struct Exchange<'l> {
-    /// The claims that the reply answers. A claim with two replies appears only in the earlier row.
+    /// The claims that the reply answers. A claim is repeated only to give a reply its row.
     pub claims: Vec<&'l DebatePoint>,
     /// The reply to them.
     pub reply: &'l DebatePoint,
@@ -23,11 +23,14 @@ pub struct Exchange<'l> {
 pub fn exchanges(lesson: &Lesson) -> Vec<Exchange<'_>> {
     let mut rows: Vec<Exchange<'_>> = Vec::new();
     for claim in &lesson.debate {
-        let replies = lesson.replies(&claim.id);
         let has_row = |row: &&mut Exchange<'_>| row.reply.answers.contains(&claim.id);
         if let Some(row) = rows.iter_mut().find(has_row) {
             row.claims.push(claim);
-        } else if let Some((_, reply)) = replies.first() {
+        }
+        for (_, reply) in lesson.replies(&claim.id) {
+            if rows.iter().any(|row| row.reply.id == reply.id) {
+                continue;
+            }
             let mut runs = Vec::from_iter(claim.runs.first().into_iter().chain(reply.runs.first()));
             runs.dedup_by_key(|run| run.variant.text.clone());
             rows.push(Exchange { claims: vec![claim], reply, runs });
@@ -38,10 +41,20 @@ pub fn exchanges(lesson: &Lesson) -> Vec<Exchange<'_>> {
 
 /// Builds the table. `link` returns the element that goes at the end of a row's last cell.
 pub fn claims_table(lesson: &Lesson, link: &dyn Fn(&Exchange<'_>) -> Element) -> Element {
-    let (mut rows, mut headings) = (Vec::new(), [String::new(), String::new(), RUNS.into()]);
-    for row in exchanges(lesson) {
+    let (exchanges, mut rows) = (exchanges(lesson), Vec::new());
+    // If both speakers reply, a column has points of both, so each point names its own.
+    let is_mixed = exchanges.iter().any(|row| row.reply.by != exchanges[0].reply.by);
+    let mut headings = ["Claim", "Reply", RUNS].map(String::from);
+    if let Some(row) = exchanges.first().filter(|_| !is_mixed) {
         headings[0] = format!("{}’s claim", surname(row.claims[0]));
         headings[1] = format!("{}’s reply", surname(row.reply));
+    }
+    let point = |point: &DebatePoint| {
+        let by = if is_mixed { format!("{}: ", surname(point)) } else { String::new() };
+        let title = text_tag("p", "point", by + &point.title);
+        tag("div", "", [title, text_tag("p", "argument", &point.claim)])
+    };
+    for row in exchanges {
         let mut runs = Vec::from_iter(row.runs.iter().map(|run| text_tag("p", "", &run.shows)));
         runs.push(tag("p", "", [link(&row)]));
         let cells = [row.claims.into_iter().map(point).collect(), vec![point(row.reply)], runs];
@@ -60,8 +73,4 @@ pub fn claims_table(lesson: &Lesson, link: &dyn Fn(&Exchange<'_>) -> Element) ->
 /// `Sanfilippo` for `Salvatore Sanfilippo (antirez)`.
 fn surname(point: &DebatePoint) -> &str {
     point.by.split(' ').rfind(|word| !word.starts_with('(')).unwrap_or_default()
-}
-
-fn point(point: &DebatePoint) -> Element {
-    tag("div", "", [text_tag("p", "point", &point.title), text_tag("p", "argument", &point.claim)])
 }

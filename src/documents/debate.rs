@@ -13,7 +13,7 @@ const DEBATE_NOTE: &str = "The claims are paraphrased. Below each claim, you fin
     still have been valid.";
 const NO_ANSWER: &str = "This claim got no direct answer.";
 const NO_CLAIM: &str = "This is a general point rather than a reply.";
-const GAVE_UP: &str = "What he conceded:";
+const GAVE_UP: &str = "Conceded:";
 const RULINGS: &str = "Conclusions";
 const RULINGS_HEAD: [&str; 4] =
     ["What may fail", "With a correctness lock", "With an efficiency lock", "So"];
@@ -178,7 +178,7 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
             .iter()
             .map(|attack| lesson.outcome_of_attack(&attack.text, design).unwrap_or_default())
             .collect();
-        let stays = !outcomes.iter().any(RunOutcome::harmed);
+        let stays = outcomes.iter().all(RunOutcome::is_harmless);
         let cells = outcomes.iter().map(|o| text_tag("td", "", withstood(o)));
         let label =
             tag("td", "", [text_tag("strong", "", if stays { "stays" } else { "falls off" })]);
@@ -203,6 +203,8 @@ pub fn pinned(lesson: &Lesson, ways: RunLinks) -> Option<Element> {
 fn outcome_sentence(outcome: &RunOutcome) -> &'static str {
     match outcome {
         RunOutcome { wrong: true, .. } => "The data is wrong.",
+        RunOutcome { twice: true, undecided: true, .. } => "The work is done twice.",
+        RunOutcome { undecided: true, .. } => "The judge cannot tell whether the data is correct.",
         RunOutcome { twice: true, .. } => "The work is done twice, but the data is correct.",
         RunOutcome { refused: 1.., .. } => {
             "The storage rejects the stale write, and the data is correct."
@@ -219,6 +221,7 @@ pub fn withstood(outcome: &RunOutcome) -> &'static str {
     match outcome {
         RunOutcome { wrong: true, .. } => "wrong",
         RunOutcome { twice: true, .. } => "duplicate work",
+        RunOutcome { undecided: true, .. } => "cannot tell",
         RunOutcome { refused: 1.., .. } => "stale write rejected",
         _ => "no harm",
     }

@@ -220,7 +220,8 @@ impl Checked {
                 [(Class::Correctness, &ruling.correctness), (Class::Efficiency, &ruling.efficiency)]
             {
                 let Ok(compiled) = lesson.compile(&line.text, &[]) else { continue };
-                let verdict = Run::of(compiled).judgement.verdict;
+                let judgement = Run::of(compiled).judgement;
+                let verdict = &judgement.verdict;
                 let message = match class {
                     Class::Correctness if verdict.invariant_broken.is_none() => {
                         "this run has no invariant; expected an invariant that two holders at \
@@ -230,7 +231,7 @@ impl Checked {
                         "this run has no `job`; expected a job that two holders at once would \
                          duplicate"
                     }
-                    Class::Efficiency if RunOutcome::of(&verdict).wrong => {
+                    Class::Efficiency if RunOutcome::of(&judgement).wrong => {
                         "this run does harm; expected only duplicate work"
                     }
                     _ => "",
@@ -253,17 +254,17 @@ impl Checked {
         for number in 0..1_u32 << defences.len().min(MOST_PINNED) {
             let design: Design = (0..defences.len()).map(|i| number >> i & 1 == 1).collect();
             let on = || defences.iter().zip(&design).filter(|(_, on)| **on).map(|(d, _)| d);
-            let harms = |attack: &&SourceText| {
-                lesson.outcome_of_attack(&attack.text, &design).is_some_and(|o| o.harmed())
-            };
-            let fell = pin.attacks.iter().find(harms);
+            let fell = pin.attacks.iter().find_map(|attack| {
+                let outcome = lesson.outcome_of_attack(&attack.text, &design)?;
+                let does = if outcome.harmed() { "does harm" } else { "cannot be judged" };
+                (!outcome.is_harmless()).then(|| format!("`{}` {does}", attack.text))
+            });
             let needed = on().any(|d| d.edit.text == pin.needs.text);
             let titles = list(on().map(|d| d.title.as_str()));
             let result = match (fell, needed) {
-                (Some(attack), true) => Err(format!(
-                    "with {titles} switched on, `{}` does harm; expected the label to stay",
-                    attack.text
-                )),
+                (Some(why), true) => {
+                    Err(format!("with {titles} switched on, {why}; expected the label to stay"))
+                }
                 (None, false) => Err(format!(
                     "with {titles} switched on, no attack does harm; expected the label to fall off"
                 )),

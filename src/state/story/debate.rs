@@ -1,6 +1,6 @@
 //! State of the debate and the label exercise.
 //!
-//! Each debate point has its own runs. A label stays on a design until an attack causes harm.
+//! Each debate point has its own runs. A label stays on a design while attacks are harmless.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::{State, strings};
 impl Trial {
     /// Whether the label is still on.
     pub fn stays(&self) -> bool {
-        !self.outcomes.iter().any(RunOutcome::harmed)
+        self.outcomes.iter().all(RunOutcome::is_harmless)
     }
 }
 
@@ -103,7 +103,7 @@ impl State {
     pub fn came_of(&self, trial: &Trial) -> String {
         let label = self.lesson().pin.as_ref().map_or("", |pin| pin.label.as_str());
         let harmful = trial.outcomes.iter().filter(|outcome| outcome.harmed()).count();
-        strings::label_came_of(label, harmful, trial.outcomes.len())
+        strings::label_came_of(label, trial.stays(), harmful, trial.outcomes.len())
     }
 
     /// An attack's title.
@@ -118,17 +118,20 @@ impl State {
         let name = lesson.pin.as_ref().and_then(|pin| pin.attacks.get(attack));
         let Some(name) = name.map(|name| name.text.as_str()) else { return };
         let Some(variant) = lesson.variant_index(name) else { return };
-        let edits = lesson.attack(name, &lesson.design(self.edits()));
+        let design = self.story.trial.as_ref().map(|trial| trial.design.clone());
+        let edits = lesson.attack(name, &design.unwrap_or_else(|| lesson.design(self.edits())));
         let words = strings::attack_shown(self.attack_title(attack));
         self.edit(variant, edits, None, words.clone());
         self.jump(self.show().head(Some(self.show().decided)));
         self.done(words);
     }
 
-    /// Removes the label if the design has changed.
+    /// Removes the label if the design has changed, except by fixes that do not fit the variant.
     pub(crate) fn keep_label(&mut self) {
-        let design = self.lesson().design(self.edits());
-        if self.story.trial.as_ref().is_some_and(|trial| trial.design != design) {
+        let Some(trial) = &self.story.trial else { return };
+        let (lesson, design) = (self.lesson(), self.lesson().design(self.edits()));
+        let fitting = || lesson.attack(&lesson.variants[self.variant()].name, &trial.design);
+        if design != trial.design && design != lesson.design(&fitting()) {
             self.story.trial = None;
         }
     }

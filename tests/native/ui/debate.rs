@@ -6,6 +6,7 @@ use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 use lockscope_documents as documents;
 use lockscope_documents::RunLinks;
+use lockscope_documents::claims_table::{Exchange, claims_table};
 use lockscope_lesson as lesson;
 use lockscope_lesson::{Lesson, RunOutcome};
 use lockscope_site::pages::{self, Shell};
@@ -251,4 +252,43 @@ fn on_paper_the_debate_is_a_table_and_the_label_one_of_designs_against_attacks()
     let mut without = lesson;
     without.debate.clear();
     assert!(documents::debate(&without, RunLinks::Page).is_none());
+}
+
+#[test]
+fn an_attack_runs_without_a_fix_that_does_not_fit_its_variant() {
+    let mut lesson = lesson();
+    lesson.defences[0].edit.text = "set lease.ttl 60s".into();
+    let design = [true, false, false, false, false];
+    assert!(lesson.outcome_of_attack("paused", &design).expect("it runs").harmed());
+}
+
+#[test]
+fn a_run_that_the_judge_cannot_decide_keeps_no_label() {
+    let text = crate::support::released_text(FILE).replace("stock - 10", "stock / 0");
+    let lesson = lesson::parse(&text).expect("it is valid");
+    let outcome = lesson.outcome_of("calm").expect("it runs");
+    assert!(!outcome.harmed() && !outcome.is_harmless());
+    assert_eq!(documents::withstood(&outcome), "cannot tell");
+    assert!(documents::figures(&outcome).ends_with("cannot tell whether the data is correct."));
+    let state = State::open(lesson, &Destination::default()).expect("it runs");
+    let pinned = tried(state.after(Action::Edit(EditAction::Defend(4))));
+    assert!(pinned.came_of(pinned.story.trial().unwrap()).contains("cannot rule out harm"));
+}
+
+#[test]
+fn the_closing_table_has_each_reply_and_names_its_speaker() {
+    let mut lesson = lesson();
+    let table = |lesson: &Lesson| {
+        let link = |_: &Exchange<'_>| lockscope_diagram::Element::new("span");
+        pages::html(&claims_table(lesson, &link))
+    };
+    assert!(table(&lesson).contains("Kleppmann’s claim"));
+    for (id, from, answers) in [("R9", "R4", "K3"), ("K9", "K1", "R9")] {
+        let mut point = lesson.point(from).unwrap().1.clone();
+        (point.id, point.title, point.answers) = (id.into(), id.into(), vec![answers.into()]);
+        lesson.debate.push(point);
+    }
+    let table = table(&lesson);
+    assert_eq!(table.matches(": R9<").count(), 2, "as a reply and as a claim");
+    assert!(table.contains("Kleppmann: K9<") && !table.contains("’s claim<"), "{table}");
 }

@@ -5,7 +5,8 @@ use lockscope_lesson as lesson;
 use lockscope_lesson::Lesson;
 use lockscope_site::pages::{self, Shell};
 use lockscope_state::action::{
-    Against, EditAction, PlaybackAction, SearchAction, SelectAction, WorkAction, WorkbenchAction,
+    Against, DebateAction, EditAction, PlaybackAction, SearchAction, SelectAction, WorkAction,
+    WorkbenchAction,
 };
 use lockscope_state::links::address::Route;
 use lockscope_state::saved_work::store::SavedStore;
@@ -156,4 +157,26 @@ fn a_design_offers_only_the_fixes_that_fit_it() {
     let offered =
         |variant| in_workbench(variant).defences().iter().map(|d| d.0).collect::<Vec<_>>();
     assert_eq!([offered(0), offered(2)], [vec![0, 1], vec![1]]);
+}
+
+#[test]
+fn a_fix_that_needs_a_gateway_is_not_offered_without_one() {
+    let mut lesson = lesson::parse(TEXT).unwrap();
+    lesson.defences[0].edit.text = "set resource.check gateway".into();
+    let state = State::open(lesson, &Default::default()).unwrap();
+    assert_eq!(Vec::from_iter(state.defences().iter().map(|d| d.0)), [1]);
+}
+
+#[test]
+fn a_label_outlasts_a_look_at_an_attack_that_one_of_its_fixes_does_not_fit() {
+    let pin =
+        "[pin]\nlabel = 'safe'\nattacks = ['base', 'alone']\nneeds = 'set lease.ttl 20s'\n[teach]";
+    let lesson = lesson::parse(&TEXT.replace("[teach]", pin)).unwrap();
+    let state = State::open(lesson, &Default::default()).unwrap();
+    let pinned = state
+        .after(Action::Edit(EditAction::Defend(0)))
+        .after(Action::Debate(DebateAction::PinLabel));
+    let alone = pinned.after(Action::Debate(DebateAction::ShowAttack(1)));
+    assert!(alone.variant() == 2 && alone.edits().is_empty() && alone.story.trial().is_some());
+    assert_eq!(alone.after(Action::Debate(DebateAction::ShowAttack(0))).edits(), pinned.edits());
 }

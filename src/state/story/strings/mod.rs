@@ -54,7 +54,7 @@ pub const ALL_CLAIMS_TITLE: &str = "The debate, claim by claim";
 pub const SHOWN_BY: &str = "What the runs show";
 /// The prefix for the metrics of a run that the learner has edited.
 pub const WITH_CHANGES: &str = "With your changes: ";
-pub const GAVE_UP: &str = "What he conceded: ";
+pub const GAVE_UP: &str = "Conceded: ";
 pub const ANSWERS: &str = "Answers ";
 pub const ANSWERED_BY: &str = "Answered by ";
 
@@ -117,8 +117,11 @@ pub fn label_pinned(label: &str, attacks: usize) -> String {
 }
 
 /// Describes whether a label survived the attacks.
-pub fn label_came_of(label: &str, harmful: usize, all: usize) -> String {
+pub fn label_came_of(label: &str, stays: bool, harmful: usize, all: usize) -> String {
     match harmful {
+        0 if !stays => {
+            format!("Your design loses the label “{label}” because the judge cannot rule out harm.")
+        }
         0 => format!(
             "Your design keeps the label “{label}” because it survived all {all} attacks. Other \
              attacks might still break the design."

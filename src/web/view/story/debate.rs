@@ -44,7 +44,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
             i == shown && variant.is_some_and(|v| own_edits(state.lesson(), v) == state.edits());
         let onclick = on_click(&props.to, Action::Debate(DebateAction::Point(index, i)));
         // The metrics come from the current run, not from the lesson file.
-        let given = || documents::figures(&RunOutcome::of(&state.show().run.judgement.verdict));
+        let given = || documents::figures(&RunOutcome::of(&state.show().run.judgement));
         let changed = if now { "" } else { strings::WITH_CHANGES };
         let figures = (i == shown).then(|| format!("{changed}{}", given()));
         html! {
