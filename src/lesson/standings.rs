@@ -43,7 +43,7 @@ pub struct Standing {
 pub enum Finish {
     /// The run did no harm, and the cell has the expected value.
     Correct,
-    /// The run did no harm, but the cell has another value.
+    /// The run did no harm, but the cell has another value, or the judge cannot tell.
     Incomplete,
     /// The run did harm.
     Harmed,

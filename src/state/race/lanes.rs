@@ -61,7 +61,10 @@ impl RaceLane {
         let times = news.iter().map(|news| news.at).chain(amounts.iter().map(|(at, _)| *at));
         let result = match standing.finish {
             Finish::Correct => strings::LANE_CORRECT.into(),
-            Finish::Incomplete => strings::LANE_INCOMPLETE.into(),
+            Finish::Incomplete if !run.judgement.decides_harm() => strings::LANE_UNDECIDED.into(),
+            Finish::Incomplete => {
+                strings::lane_incomplete(&race.cell, &narrate::amount(run, race.expected))
+            }
             Finish::Harmed => narrate::headline(run).word,
         };
         let (title, finish) = (standing.title.clone(), standing.finish);

@@ -20,7 +20,11 @@ pub const RACE_SKIP: &str = "Skip to the finish";
 pub const RACE_WATCH_AGAIN: &str = "Watch it again";
 pub const RACE_FIGURES: &str = "All figures";
 pub const LANE_CORRECT: &str = "Nothing is lost.";
-pub const LANE_INCOMPLETE: &str = "No harm, but work is left undone.";
+pub const LANE_UNDECIDED: &str = "The judge cannot rule out harm.";
+
+pub fn lane_incomplete(cell: &str, expected: &str) -> String {
+    format!("No harm, but the {cell} should be {expected}.")
+}
 
 pub fn bet_question(cell: &str, expected: &str) -> String {
     format!("Your bet: which designs bring the {cell} to {expected} without harm?")

@@ -6,6 +6,7 @@ use lockscope_lesson as lesson;
 use lockscope_lesson::{Assertion, Finish, Lesson, RaceSearch, Standings};
 use lockscope_site::pages::html;
 use lockscope_state::links::address::Route;
+use lockscope_state::race::lanes::RaceLane;
 use lockscope_state::race::open_race::OpenRace;
 use lockscope_state::story::main_button::MainEffect;
 use lockscope_state::{Destination, State};
@@ -113,6 +114,22 @@ fn a_design_that_does_nothing_does_not_win() {
     for entry in standings("kill client-a before read#1; kill client-b before read#1").entries {
         assert_eq!((entry.value, entry.finish), (100, Finish::Incomplete), "{}", entry.name);
     }
+}
+
+#[test]
+fn an_incomplete_lane_says_what_is_amiss() {
+    let result = |text: &str| {
+        let lesson = lesson::parse(text).unwrap();
+        let race = lesson.race.as_ref().unwrap();
+        let lane = RaceLane::of(race, &Standings::of(&lesson, race, &[]).entries[1]);
+        lane.words(lockscope_core::run::LONGEST).to_owned()
+    };
+    let too_much = result(&FILE.replace("expected = 130", "expected = 120"));
+    assert_eq!(too_much, "No harm, but the balance should be $120.");
+    assert_eq!(
+        result(&FILE.replace("balance + ", "balance / 0 + ")),
+        "The judge cannot rule out harm."
+    );
 }
 
 #[test]
