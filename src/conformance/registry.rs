@@ -22,8 +22,11 @@ pub fn deviations() -> impl Iterator<Item = &'static str> {
 ///
 /// The lines go to the last listed system whose client they call, or else to the first system.
 pub fn run_shell(lines: &[&str]) -> Vec<ShellOutput> {
-    let calls = |client| lines.iter().any(|line| line.split_whitespace().next() == Some(client));
-    let system = SYSTEMS.iter().rfind(|system| calls(system.shell_client));
+    // A command can also stand in `$(…)`, in a pipe or in a loop.
+    let commands = lines.iter().flat_map(|line| line.split(['(', '|', ';']));
+    let programs = commands.filter_map(|one| one.split_whitespace().find(|word| *word != "do"));
+    let programs = Vec::from_iter(programs);
+    let system = SYSTEMS.iter().rfind(|system| programs.contains(&system.shell_client));
     (system.unwrap_or(&SYSTEMS[0]).run_shell)(lines)
 }
 

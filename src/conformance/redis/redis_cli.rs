@@ -162,7 +162,9 @@ fn printed(reply: &Reply, margin: &str) -> Result<String, NotModelled> {
     Ok(match reply {
         Reply::Word(word) => (*word).to_string(),
         Reply::Number(number) => format!("(integer) {number}"),
-        Reply::Bulk(text) => format!("{:?}", text.to_string()),
+        Reply::Bulk(text) => {
+            format!("\"{}\"", String::from_iter(text.to_string().bytes().map(escaped)))
+        }
         Reply::Nil | Reply::NilArray => "(nil)".into(),
         Reply::Array(replies) if replies.is_empty() => "(empty array)".into(),
         Reply::Array(replies) => {
@@ -175,4 +177,14 @@ fn printed(reply: &Reply, margin: &str) -> Result<String, NotModelled> {
         }
         Reply::Error(refusal) => return Err(format!("the text of the error {}", refusal.kind())),
     })
+}
+
+/// A byte of a quoted string. Source: `sdscatrepr` in Redis's `sds.c`.
+fn escaped(byte: u8) -> String {
+    match byte {
+        b'\'' => "'".into(),
+        0x07 => r"\a".into(),
+        0x08 => r"\b".into(),
+        _ => byte.escape_ascii().to_string(),
+    }
 }

@@ -57,6 +57,20 @@ fn answers_are_printed_as_redis_cli_prints_them_in_a_terminal() {
 }
 
 #[test]
+fn a_value_is_escaped_as_redis_cli_escapes_it() {
+    let printed = one(&["redis-cli SET lock \"é'\u{7}\"", "redis-cli GET lock"]);
+    assert_eq!(printed[1], r#""\xc3\xa9'\a""#);
+}
+
+#[test]
+fn a_client_is_found_in_a_substitution_or_a_pipe() {
+    assert_eq!(one(&["A=$(etcdctl lease grant 10 | cut -d ' ' -f 2)"]), [""]);
+    let txn = r#"printf 'create("lock") = "0"\n\nput lock %s\n\nget lock\n\n' A | etcdctl txn"#;
+    assert!(one(&[txn])[0].starts_with("SUCCESS"));
+    assert_eq!(one(&["redis-cli SET tool etcdctl"]), ["OK"]);
+}
+
+#[test]
 fn time_passes_with_sleep_and_with_nothing_else() {
     let left =
         |nap: &str| one(&["redis-cli SET lock A PX 1000", nap, "redis-cli EXISTS lock"]).pop();
