@@ -1,7 +1,6 @@
 //! Draws the storage's lanes, and the arrows of reads and writes.
 
-use lockscope_core::judge::{CellId, Rejection, Unmet};
-use lockscope_core::sim::Micros;
+use lockscope_core::judge::{Rejection, Unmet};
 use lockscope_narrate as narrate;
 use lockscope_narrate::facts::{Access, AccessKind};
 
@@ -47,7 +46,7 @@ impl Drawing<'_> {
     fn value(&mut self, value: &Value) {
         let Some(strip) = self.lanes.find(Lane::Cell(value.cell)) else { return };
         let Some(extent) = self.lasting_extent(value.span, strip) else { return };
-        let shown = |number| self.shown(value.cell, number, value.span.from);
+        let shown = |number| narrate::pictured_value(self.run, value.cell, number, value.span.from);
         let amount = shown(value.value);
         let (look, texts) = match value.expected.map(shown) {
             Some(right) => {
@@ -67,12 +66,6 @@ impl Drawing<'_> {
         let token = narrate::figure(self.run.names(), token);
         let texts = vec![format!("highest token: {token}"), format!("token {token}"), token];
         self.state_bar(hold.span, extent, Look::Owned(hold.client), texts);
-    }
-
-    /// Formats a cell's value with the lesson's format for it, or else as an amount.
-    fn shown(&self, cell: CellId, value: i64, at: Micros) -> String {
-        narrate::cell_value(self.run, cell, value, at)
-            .unwrap_or_else(|| narrate::amount(self.run, value))
     }
 
     fn access(&mut self, access: &Access) {
@@ -135,7 +128,8 @@ impl Drawing<'_> {
             AccessKind::Write => "write",
             AccessKind::Claim => "claim",
         };
-        let texts = match access.value.map(|value| self.shown(access.cell, value, access.at)) {
+        let shown = |value| narrate::pictured_value(self.run, access.cell, value, access.at);
+        let texts = match access.value.map(shown) {
             Some(amount) if self.lanes.cells.len() > 1 => {
                 let name = narrate::cell_label(self.run, access.cell);
                 let shortest = if access.kind == AccessKind::Read { verb } else { &amount };

@@ -139,7 +139,8 @@ fn verdict(run: &Run) -> String {
 fn why_lost(facts: &RunFacts) -> Option<String> {
     let [last, lost] = facts.lost_update().filter(|[last, lost]| last.client != lost.client)?;
     let [writer, loser] = [last, lost].map(|write| short_name(facts.run, write.client));
-    let [new, old] = [last.value?, lost.value?].map(|value| narrate::amount(facts.run, value));
+    let [new, old] = [last.value?, lost.value?]
+        .map(|value| narrate::pictured_value(facts.run, last.cell, value, last.at));
     Some(if last.is_stale {
         format!("{writer}’s stale write arrives after {loser}’s, and replaces {old} with {new}.")
     } else {
@@ -158,7 +159,7 @@ fn why_lucky(facts: &RunFacts) -> Option<String> {
         facts.accesses.iter().find(|write| write.is_stale && write.rejection().is_none())?;
     let [writer, next] =
         [stale, facts.next_read(stale)?].map(|access| short_name(run, access.client));
-    let value = narrate::amount(run, stale.value?);
+    let value = narrate::pictured_value(run, stale.cell, stale.value?, stale.at);
     let passes = match PassedCheck::of(run, stale.event) {
         Some(PassedCheck::Token(token)) => {
             format!(

@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lockscope_core::judge::{BeliefEnd, Grant, LockId, Testimony, TruthEnd};
+use lockscope_core::judge::{BeliefEnd, CellId, Grant, LockId, Testimony, TruthEnd};
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{EventId, Micros, ProcId, What};
 use lockscope_core::systems::Registry;
 use lockscope_diagram::Element;
 use lockscope_diagram::timing::{self, LabelSet, Options, Outcome, OutcomeKind, TimeAxis};
-use lockscope_narrate::{amount, headline, short_name};
+use lockscope_narrate::{headline, pictured_value, short_name};
 
 use crate::run::random_scripts::script;
 use crate::support::{Draws, lessons, race, seeds, storage_checks_reads, usual_or_full};
@@ -279,7 +279,8 @@ fn compare(run: &Run, seen: &Seen, x: u64, replay: &Replay, met: &mut Met) {
             (text.y - lane).abs() <= 1 && text.x.is_some_and(|x| bar.across.contains(&x))
         };
         let label = seen.texts.iter().find(is_inside).unwrap();
-        assert_eq!(label.words.split(", ").next().unwrap(), amount(run, *value), "{name} at {x}");
+        let expected = pictured_value(run, CellId(cell as u16), *value, Micros::ZERO);
+        assert_eq!(label.words.split(", ").next().unwrap(), expected, "{name} at {x}");
         meet("changed value", *value != run.compiled.setup.cells[cell]);
     }
 }
@@ -376,6 +377,18 @@ fn the_band_agrees_with_the_verdict() {
         count += 1;
     }
     assert!(count == 1 || met.len() == 6, "{met:?}");
+}
+
+#[test]
+fn one_of_several_cells_is_not_taken_for_money() {
+    let mut lesson = crate::support::released("01-break-it");
+    let picture = |lesson: &lockscope_lesson::Lesson| {
+        timing::svg(&Run::of(lesson.compile("base", &[]).unwrap()))
+    };
+    lesson.scenario.currency = Some("$".into());
+    assert!(picture(&lesson).contains("$1000"));
+    lesson.scenario.cells.insert("count".into(), 3);
+    assert!(picture(&lesson).contains(">1000<") && !picture(&lesson).contains("$1000"));
 }
 
 #[test]

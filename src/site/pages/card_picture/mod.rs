@@ -7,6 +7,7 @@ use lockscope_core::judge::Testimony;
 use lockscope_core::run::Run;
 use lockscope_diagram::timing;
 use lockscope_lesson::{BASE, Lesson};
+use lockscope_narrate::{SharedTerms, StoryTerms};
 use serde::Deserialize;
 
 pub(super) use canvas::{HEIGHT, WIDTH};
@@ -42,6 +43,9 @@ impl CardPicture {
     /// The SVG file. A run that lacks the subject, such as a queue, gets its timing diagram.
     pub(crate) fn draw(&self, lesson: &Lesson) -> String {
         let Some(run) = self.run(lesson) else { return canvas::svg([]) };
+        // A card takes the lesson's formats, but has no room for its extra lanes.
+        let values = lesson.story_terms.get().map(|terms| terms.values.clone()).unwrap_or_default();
+        SharedTerms::from(StoryTerms { values, ..StoryTerms::default() }).attach_to(&run);
         self.subject_in(&run).unwrap_or_else(|| timing::card_svg(&run))
     }
 
