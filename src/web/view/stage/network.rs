@@ -32,7 +32,7 @@ pub fn network_buttons(
     };
     let Some(chosen) = **side else {
         let scene = state.show().cluster().scene(state.head().moment());
-        let has_log = scene.servers.iter().any(|server| !server.partitions.is_empty());
+        let has_log = state.show().run.names().wording.lock == "partition";
         let name = if has_log { CUT_NETWORK } else { strings::PARTITION };
         return html! {
             <div class="network">
