@@ -75,8 +75,8 @@ fn write_crates(out: &Path) -> Result<(), String> {
     fs::copy(Profile::Release.bundle(), &bundle).map_err(about(&bundle))?;
     // Git does not have the bundle. Verifying would compile the whole program once more.
     let options = ["--workspace", "--allow-dirty", "--no-verify", "--quiet", "--target-dir"];
-    let private =
-        ["xtask*", "lockscope-reader", "lockscope-sweeper"].map(|name| ["--exclude", name]);
+    let private = ["xtask*", "lockscope-reader", "lockscope-sweeper", "lockscope-web"]
+        .map(|name| ["--exclude", name]);
     write_folder(&target, &Files::new())?;
     let packaged = run(cargo().arg("package").args(options).arg(&target).args(private.concat()));
     fs::remove_file(&bundle).map_err(about(&bundle))?;
