@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use lockscope_lesson::{FileKind, id_of_stem};
+use lockscope_lesson::{FileKind, id_of_stem, is_id};
 use lockscope_site::files::about;
 
 use super::output::Report;
@@ -108,9 +108,10 @@ fn template_named(path: &Path) -> Result<&'static str, String> {
 fn lesson_named(path: &Path) -> Result<String, String> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy().to_lowercase();
     let id = id_of_stem(&stem);
-    if id.is_empty() || !id.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-')) {
+    if !is_id(id) {
         return Err(format!(
-            "Found the name `{stem}`, expected letters from a to z, digits and `-`, such as 02-late-payment.md."
+            "Found the name `{stem}`, expected one such as 02-late-payment.md. After the number come \
+             a letter from a to z, and then only such letters, digits and `-`."
         ));
     }
     Ok(LESSON.replacen(ID, id, 1))

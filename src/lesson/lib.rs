@@ -47,7 +47,7 @@ pub use explanation::explanation;
 pub use figures::{FIGURES, Figure, figures};
 pub use file::{
     Checked, Draft, FileKind, Located, ReadError, check, draft, draft_of_bytes, has_only_scenarios,
-    id_of_stem, parse, plain_toml, read, read_for_page, read_toml, scenario_without_clients,
+    id_of_stem, is_id, parse, plain_toml, read, read_for_page, read_toml, scenario_without_clients,
     schema, schema_of, top_level_keys,
 };
 pub use misconception::{MISCONCEPTIONS, misconception, mistaken_belief};

@@ -196,7 +196,15 @@ impl Playing {
         let run = &self.run;
         let id = match &stop.at {
             Some(place) => event_at(run, place.get_ref())?,
-            None => EventId(self.moment.event.ok_or("expected `at`, with an event")?),
+            None => {
+                // After some presses, such as `hold`, nothing happens at that moment.
+                let is_now = |id: &EventId| run.record.event(*id).at == self.moment.at;
+                self.moment
+                    .event
+                    .map(EventId)
+                    .filter(is_now)
+                    .ok_or("expected `at`, with an event")?
+            }
         };
         let at = run.record.event(id).at;
         if at < self.moment.at {

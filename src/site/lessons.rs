@@ -35,8 +35,10 @@ pub fn read_own(folder: &Folder, found: &mut Findings) {
         if let Some(error) = found.errors.get_mut(before)
             && folder.text(name).ok().flatten().is_some_and(is_prose)
         {
-            *error +=
-                &format!("\n{file}: if this file is no lesson, change its ending from .md to .txt");
+            let ending = &name[name.to_ascii_lowercase().rfind(".m").unwrap_or_default()..];
+            *error += &format!(
+                "\n{file}: if this file is no lesson, change its ending from {ending} to .txt"
+            );
         }
     }
 }

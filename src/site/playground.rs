@@ -7,7 +7,7 @@ use lockscope_playground::{Mode, Play, Playground, check};
 
 use super::files::Files;
 use super::findings::Findings;
-use super::folder::{Folder, PLAYGROUND};
+use super::folder::{Folder, PLAYGROUND, complaint};
 use super::puzzles;
 
 /// The packed scenario, which the program fetches.
@@ -50,6 +50,10 @@ fn read(
     } else {
         let mut file = Playground::of(folder.scenario(name)?);
         check(&file.lesson).map_err(|why| folder.blame(name, &why))?;
+        let failed = lockscope_lesson::check(&file.lesson).failed;
+        if !failed.is_empty() {
+            return Err(complaint(&folder.shown(name), &failed));
+        }
         warnings.extend(add_scenarios(&mut file, folder, name)?);
         file
     };
@@ -92,8 +96,8 @@ fn read_addition(
 /// The newest built-in edition below `limit` on which the scenarios in `text` pass.
 fn edition_passed(text: &str, built_in: &Folder, limit: u32) -> Option<u32> {
     (OLDEST_FALLBACK..limit).rev().find(|edition| {
-        let tabs = built_in.scenario(&earlier_name(*edition));
-        tabs.is_ok_and(|tabs| Playground::of(tabs).add_scenarios(text).is_ok())
+        let earlier = earlier_edition(built_in, *edition).ok().flatten();
+        earlier.is_some_and(|mut earlier| earlier.add_scenarios(text).is_ok())
     })
 }
 

@@ -37,6 +37,10 @@ impl Term {
         &self.meaning
     }
 
+    pub(crate) fn shares_a_word_with(&self, other: &Term) -> bool {
+        self.words.iter().any(|word| other.words.contains(word))
+    }
+
     /// Whether a text about this system has one of the spellings as whole words.
     pub(crate) fn is_used_in(&self, text: &str, system: &str) -> bool {
         let spaced = |text: &str| {

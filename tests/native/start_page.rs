@@ -155,3 +155,20 @@ fn a_mistake_in_the_course_is_named() {
         assert!(error.contains(words), "{error}");
     }
 }
+
+#[test]
+fn a_paths_card_counts_its_unlisted_lessons() {
+    let html = page(&format!("unlisted = ['a', 'b']{PATH}"), &[lesson("a", 1), lesson("b", 2)]);
+    assert_eq!(html.matches("2 lessons").count(), 2, "{html}");
+}
+
+#[test]
+fn the_start_button_offers_the_first_lesson_of_the_course() {
+    let lessons = [lesson("a", 1), lesson("b", 2)];
+    for course in [
+        "groups = [{ title = 'G', lessons = ['b', 'a'] }]",
+        "chapters = [{ title = 'C', core = 'b' }]",
+    ] {
+        assert!(page(course, &lessons).contains("Start with “Title b”"), "{course}");
+    }
+}

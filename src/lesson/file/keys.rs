@@ -57,7 +57,7 @@ pub const KEYS: &[Key] = &[
         Some("history"),
         "The parts' default picture where only one fits.",
     ),
-    key("hook", "text", None, "One sentence that opens the lesson: a concrete incident."),
+    key("hook", "text", None, "One sentence that introduces the lesson: a concrete incident."),
     key("ask", "text", Some("none"), "An interviewer’s question, which `say` answers."),
     key("say", "text", None, "Two or three sentences to say aloud at the end."),
     key(
@@ -68,7 +68,7 @@ pub const KEYS: &[Key] = &[
     ),
     key("rule[].name", "text", None, "The name under which pictures and verdicts show a rule."),
     key("rule[].holds", "text", None, "That rule: the text of an `invariant` or a `final`."),
-    key("scenario.system", "text", None, "The lock service, one of `systems`."),
+    key("scenario.system", "text", None, "The lock service, such as `lease` or `redis`."),
     key("scenario.until", "duration", Some("60s"), "The time limit of the run."),
     key("scenario.seed", "number from 0", Some("1"), "The random seed."),
     key("scenario.settings", "table of texts or numbers", Some("{}"), "Settings by dotted key."),
@@ -204,9 +204,14 @@ pub const KEYS: &[Key] = &[
         "variants.NAME.shows",
         "text",
         Some("none"),
-        "The text that a learner reads after following a link to this run.",
+        "The text that a learner reads after a `run:` link from another variant.",
     ),
-    key("variants.NAME.at", "event", Some("none"), "The event at which a `run:` link opens."),
+    key(
+        "variants.NAME.at",
+        "event",
+        Some("none"),
+        "The event at which a `run:` link from another variant opens.",
+    ),
     key(
         "variants.NAME.system",
         "text",
@@ -253,7 +258,7 @@ pub const KEYS: &[Key] = &[
         "variants.NAME.cells",
         "table of numbers",
         Some("none"),
-        "Cells that replace all the scenario's cells.",
+        "Cells that replace all of `scenario.cells`.",
     ),
     key(
         "variants.NAME.currency",

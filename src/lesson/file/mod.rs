@@ -43,4 +43,5 @@ pub use read::{Draft, ReadError, draft, draft_of_bytes, parse, plain_toml, read}
 pub use schema::{schema, schema_of};
 pub use shared_scenario::scenario_without_clients;
 pub use source::Located;
+pub use toml_reader::is_id;
 pub use typed_toml::{read_toml, top_level_keys};

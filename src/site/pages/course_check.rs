@@ -129,8 +129,14 @@ fn is_language_tag(tag: &str) -> bool {
 }
 
 fn lessons(top: Entry<'_>, names: &mut Names<'_>, site: &Contents) {
-    for id in top.all("chapters.lessons chapters.cases") {
+    for id in top.all("chapters.lessons") {
         site.lesson(names, id);
+    }
+    for id in top.all("chapters.cases") {
+        if site.lesson(names, id).is_some_and(|lesson| lesson.report.is_none()) {
+            names
+                .warn(id, format!("`{}` is a lesson, but the chapter lists it as a case", id.text));
+        }
     }
     for id in top.all("unlisted start.lesson chapters.core groups.lessons paths.groups.lessons") {
         if site.lesson(names, id).is_some_and(|lesson| lesson.report.is_some()) {

@@ -206,3 +206,26 @@ fn a_hebrew_paragraph_runs_from_right_to_left_even_if_it_begins_with_a_latin_nam
     assert!(page.contains("<p>B wrote 120"));
     assert!(text(&files, "index.html").contains("dir=\"rtl\">מנעולים"));
 }
+
+#[test]
+fn the_hand_out_has_only_the_authors_meaning_of_a_word() {
+    let author = author("own-meaning");
+    author.write("terms.toml", "terms = [{ words = ['lease'], meaning = 'Mine.' }]");
+    let sheet = text(&author.site().0, "handouts/one.html");
+    assert!(sheet.contains("Mine.") && !sheet.contains("A lock that expires by itself"));
+}
+
+#[test]
+fn a_lesson_among_a_chapters_cases_gets_a_warning() {
+    let author = author("lesson-as-case");
+    author.edit(COURSE, "lessons = [\"two\"]", "cases = [\"two\"]");
+    assert!(author.site().1.concat().contains("the chapter lists it as a case"));
+}
+
+#[test]
+fn a_card_shows_one_of_several_cells_in_its_format() {
+    let author = author("card-format");
+    author.edit("02-two.md", "cells = { ", "cells = { count = 3, ");
+    author.edit("02-two.md", "[scenario]", "[show]\nbalance = \"money\"\n[scenario]");
+    assert!(text(&author.site().0, "cards/two.svg").contains(">$1"));
+}

@@ -234,6 +234,11 @@ fn a_playground_can_be_checked_alone() {
     for (text, code, words) in [
         (playground.to_owned(), 0, "every scenario passed"),
         (playground.replace("10s", "1h"), 2, "in the variant `base`, nobody"),
+        (
+            playground.replacen("[variants.base]", "[variants.base]\nexpect = ['grants == 99']", 1),
+            2,
+            "expected `grants == 99`",
+        ),
     ] {
         let path = file("only-playground", "playground.toml", &text);
         let said = lockscope(&["check", path.to_str().unwrap()], b"");
@@ -275,6 +280,20 @@ fn scenarios_that_fail_on_the_newest_edition_get_the_newest_one_that_they_pass()
     assert!(code == Some(0) && printed.contains("The scenarios pass on edition 5"), "{printed}");
     let (code, printed) = check_with("7s");
     assert!(code == Some(2) && !printed.contains("edition"), "{printed}");
+}
+
+#[test]
+fn a_scenario_gets_no_earlier_edition_that_has_its_name_too() {
+    let scenario = "[[scenarios]]\ntab = 'zookeeper'\nname = 'holder-cut-off'\ntitle = 'Own'\n\
+        [[scenarios.stops]]\nat = 'believe client-a'";
+    let path = file("taken-name", "playground.toml", scenario);
+    let said = lockscope(&["check", path.to_str().unwrap()], b"");
+    assert!(
+        said.code == Some(0) && said.out.contains("pass on edition"),
+        "{}{}",
+        said.out,
+        said.err
+    );
 }
 
 #[test]

@@ -84,6 +84,14 @@ fn notes_in_the_folder_get_a_remedy() {
     let notes = file("with-notes", "notes.md", "# Week 3\n");
     let said = lockscope(&["check", folder_of(&notes)], b"").err;
     assert!(said.contains("notes.md: if this file is no lesson, change its ending"), "{said}");
+    let notes = file("with-notes-as-text", "notes.md.txt", "# Week 3\n");
+    assert!(lockscope(&["check", folder_of(&notes)], b"").err.contains("from .md.txt to .txt"));
+}
+
+#[test]
+fn a_new_lesson_needs_a_name_that_makes_an_id() {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("new-id/02-2pc.md");
+    assert!(lockscope(&["new", path.to_str().unwrap()], b"").err.contains("Found the name"));
 }
 
 #[test]

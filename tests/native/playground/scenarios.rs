@@ -192,4 +192,7 @@ fn a_teacher_adds_the_scenario_of_the_manual_and_each_mistake_in_it_is_named() {
         let error = with(&own.replace(from, to)).expect_err(to);
         assert!(error.contains(words), "{error}");
     }
+    let paused = own.replace("partition client-a", "pause client-a before write");
+    let error = with(&paused.replace("at = \"believe", "# ")).unwrap_err();
+    assert!(error.contains("at stop 2: expected `at`"), "{error}");
 }

@@ -71,7 +71,7 @@ pub fn view(
     view.holding([tag("div", "hero", heading).holding(start_button(course, lessons))])
         .holding((1..).zip(chapters).map(|(number, (own, core))| chapter(number, own, core, areas)))
         .holding(section("More lessons", "lesson-list", rest))
-        .holding(section("Paths", "lesson-list", paths.map(|path| path_card(path, lessons))))
+        .holding(section("Paths", "lesson-list", paths.map(|path| path_card(path, areas))))
         .holding(cases::way_in(areas.lessons))
 }
 

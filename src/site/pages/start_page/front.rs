@@ -29,7 +29,8 @@ pub fn start_button(course: &Course, lessons: &[&Lesson]) -> Option<Element> {
     let (lesson, text, part) = match start_of(course, lessons) {
         Some((start, lesson)) => (lesson, start.button.clone(), start.after_story.as_ref()),
         None => {
-            lessons.first().map(|first| (*first, format!("Start with “{}”", first.title), None))?
+            let first = lessons.iter().min_by_key(|lesson| course.place_of(&lesson.id))?;
+            (*first, format!("Start with “{}”", first.title), None)
         }
     };
     let button =

@@ -22,7 +22,7 @@ pub fn sections(
     let &Areas { tools, problems, .. } = areas;
     let doors = paths.iter().map(|path| match path.door.filter(|tool| tools.contains(tool)) {
         Some(tool) => tool_card(tool, Some(&path.title)),
-        None => path_card(path, lessons),
+        None => path_card(path, areas),
     });
     let (with_lessons, with_tools): (Vec<_>, Vec<_>) =
         course.groups.iter().partition(|group| !group.among(lessons).is_empty());
@@ -41,9 +41,10 @@ pub fn sections(
     all
 }
 
-pub fn path_card(path: &LearningPath, lessons: &[&Lesson]) -> Element {
+pub fn path_card(path: &LearningPath, areas: &Areas<'_>) -> Element {
+    let newest = Vec::from_iter(areas.lessons.iter().filter(|one| one.newest_edition.is_none()));
     let link = link_to(&format!("#/path/{}", path.id));
-    card(link, &path.title, &path.hook, length(&path.required(lessons)))
+    card(link, &path.title, &path.hook, length(&path.required(&newest)))
 }
 
 /// The group's lessons and tools: as cards, or as a list if the group is compact.

@@ -49,7 +49,7 @@ pub fn view(
         .holding((!plans.is_empty()).then(|| {
             tag("div", "class-plans", plans.iter().map(|own| plan(own, areas.lessons, problems)))
         }))
-        .holding(section("For a class", "cards", in_class.map(|path| path_card(path, lessons))))
+        .holding(section("For a class", "cards", in_class.map(|path| path_card(path, areas))))
         .holding(homework_section().filter(|_| has_homework))
         .holding(material(course, lessons))
         .holding((cases.children.len() > 1).then_some(cases))

@@ -137,9 +137,16 @@ fn steps_and_terms(stop: &Stop<'_>, terms: &[Term]) -> Element {
     let steps = stop.steps();
     let question = stop.question.map_or("", |asked| &asked.question);
     let text = format!("{} {question}", steps.as_ref().map(words_of).unwrap_or_default());
-    let used =
-        terms.iter().filter(|term| term.is_used_in(&text, &stop.run.compiled.scenario.system));
-    let meanings = used.take(MOST_TERMS).map(|term| {
+    let mut used = Vec::<&Term>::new();
+    for term in
+        terms.iter().filter(|term| term.is_used_in(&text, &stop.run.compiled.scenario.system))
+    {
+        // The author's terms come first, and replace the built-in ones.
+        if !used.iter().any(|earlier| earlier.shares_a_word_with(term)) {
+            used.push(term);
+        }
+    }
+    let meanings = used.into_iter().take(MOST_TERMS).map(|term| {
         tag(
             "p",
             "meaning",
