@@ -1,6 +1,6 @@
 //! Carries out a transcript's steps. Each system's adapter handles the steps that are its own.
 
-use super::compare::StepOutcome;
+use super::compare::{Played, StepOutcome};
 use super::environment::{self, WorldChange};
 use super::fields::StepFields;
 use super::protocol::Protocol;
@@ -26,10 +26,7 @@ pub trait Adapter: Protocol {
     ///
     /// # Errors
     /// Names the part that is not modelled.
-    fn ask(
-        runner: &mut Runner<'_, Self>,
-        step: &Step,
-    ) -> Result<StepOutcome<Self::Answer>, NotModelled>;
+    fn ask(runner: &mut Runner<'_, Self>, step: &Step) -> Played<Self::Answer>;
 
     /// Runs an environment step specific to this system. Returns `None` for other steps.
     ///
@@ -55,10 +52,7 @@ pub trait Adapter: Protocol {
 ///
 /// # Errors
 /// Names the part that is not modelled.
-pub fn act<P: Adapter>(
-    runner: &mut Runner<'_, P>,
-    step: &Step,
-) -> Result<StepOutcome<P::Answer>, NotModelled> {
+pub fn act<P: Adapter>(runner: &mut Runner<'_, P>, step: &Step) -> Played<P::Answer> {
     if let Some(wrong) = &step.wrong {
         return Err(format!("a step {wrong}"));
     }
@@ -72,10 +66,7 @@ pub fn act<P: Adapter>(
 }
 
 /// Runs an environment step.
-fn change<P: Adapter>(
-    runner: &mut Runner<'_, P>,
-    step: &Step,
-) -> Result<StepOutcome<P::Answer>, NotModelled> {
+fn change<P: Adapter>(runner: &mut Runner<'_, P>, step: &Step) -> Played<P::Answer> {
     let args = StepFields::new(&step.name, &step.args);
     if let Some(outcome) = P::change(runner, step, &args)? {
         return Ok(outcome);

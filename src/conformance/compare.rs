@@ -4,6 +4,7 @@ use lockscope_core::sim::Table;
 use serde_json::Value;
 
 use super::fields::all_known;
+use super::transcript::NotModelled;
 
 /// The simulated outcome of a step.
 #[derive(Clone, Debug)]
@@ -185,3 +186,6 @@ pub fn describe<S>(outcome: &StepOutcome<S>, describe_answer: fn(&S) -> String) 
         StepOutcome::Failed(why) => why.clone(),
     }
 }
+
+/// The outcome of a step, or the part of it that is not modelled.
+pub type Played<S> = Result<StepOutcome<S>, NotModelled>;

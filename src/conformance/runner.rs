@@ -4,7 +4,7 @@
 use lockscope_core::sim::{Micros, ProcId};
 use serde_json::Value;
 
-use super::compare::{Difference, StepOutcome, Symbols, compare, describe};
+use super::compare::{Difference, Played, StepOutcome, Symbols, compare, describe};
 use super::fields::all_known;
 use super::protocol::{Decoded, Protocol};
 use super::testbed::{Received, Testbed, span};
@@ -91,7 +91,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
     pub fn play(
         &mut self,
         step: &Step,
-        act: impl FnOnce(&mut Self, &Step) -> Result<StepOutcome<P::Answer>, NotModelled>,
+        act: impl FnOnce(&mut Self, &Step) -> Played<P::Answer>,
     ) -> StepResult {
         if let Some(number) = self.unknown_after {
             return StepResult::NotModelled(format!(
@@ -156,7 +156,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
         client: ProcId,
         server: ProcId,
         request: u64,
-    ) -> Result<StepOutcome<P::Answer>, NotModelled> {
+    ) -> Played<P::Answer> {
         let recorded = step.reply.get("type").and_then(Value::as_str).unwrap_or_default();
         let patience = match recorded {
             "blocked" => P::SETTLE,
@@ -358,8 +358,7 @@ impl<'t, P: Protocol> Runner<'t, P> {
                 all_known(&event.what, &["type", "to_step", "reply"], "a late reply")?;
                 let same_step = event.what.get("to_step").and_then(Value::as_u64) == Some(*step);
                 let recorded = event.what.get("reply").cloned().unwrap_or_default();
-                let same_step = if same_step { Ok(()) } else { Err(Difference::Other) };
-                self.compare(&recorded, outcome).and(same_step)
+                self.compare(&recorded, outcome).and(same_step.ok_or(Difference::Other))
             }
             ("late_reply", Late::Push(_)) => Err(Difference::Other),
             (other, _) if !P::EVENT_TYPES.contains(&other) => {

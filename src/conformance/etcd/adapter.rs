@@ -19,7 +19,7 @@ use crate::transcript::{NotModelled, Step, Transcript};
 type Outcome = StepOutcome<Value>;
 
 impl Adapter for EtcdProtocol {
-    fn open(transcript: &Transcript, turn: usize) -> Result<(EtcdProtocol, Testbed), NotModelled> {
+    fn open(transcript: &Transcript, turn: usize) -> Result<(Self, Testbed), NotModelled> {
         let servers = cluster::servers(&transcript.version, &transcript.server)?;
         let names: Vec<String> = servers.iter().map(|server| server.0.clone()).collect();
         let clients = clients(transcript, &names).into_iter().chain(herd::clients(transcript));
@@ -38,7 +38,7 @@ impl Adapter for EtcdProtocol {
         self.turns
     }
 
-    fn ask(runner: &mut Runner<'_, EtcdProtocol>, step: &Step) -> Result<Outcome, NotModelled> {
+    fn ask(runner: &mut Runner<'_, Self>, step: &Step) -> Result<Outcome, NotModelled> {
         let args = StepFields::new(&step.name, &step.args);
         if step.argv.is_some() {
             return Err(format!("{} with `argv` beside its arguments", step.name));
@@ -77,7 +77,7 @@ impl Adapter for EtcdProtocol {
     }
 
     fn change(
-        runner: &mut Runner<'_, EtcdProtocol>,
+        runner: &mut Runner<'_, Self>,
         step: &Step,
         args: &StepFields<'_>,
     ) -> Result<Option<Outcome>, NotModelled> {

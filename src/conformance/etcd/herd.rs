@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 
 use super::cluster::send;
 use super::protocol::EtcdProtocol;
-use crate::compare::StepOutcome;
+use crate::compare::{Played, StepOutcome};
 use crate::fields::StepFields;
 use crate::runner::{PATIENCE, Runner};
-use crate::transcript::{NotModelled, Transcript};
+use crate::transcript::Transcript;
 
 const MOST_CLIENTS: i64 = 100;
 
@@ -24,10 +24,7 @@ pub fn clients(transcript: &Transcript) -> impl Iterator<Item = String> {
     (0..most.unwrap_or(0).min(MOST_CLIENTS)).map(name)
 }
 
-pub fn experiment(
-    runner: &mut Runner<'_, EtcdProtocol>,
-    args: &StepFields<'_>,
-) -> Result<StepOutcome<Value>, NotModelled> {
+pub fn experiment(runner: &mut Runner<'_, EtcdProtocol>, args: &StepFields<'_>) -> Played<Value> {
     let find = |index| runner.testbed.client(&name(index));
     let clients: Option<Vec<ProcId>> = (0..args.number("clients")?).map(find).collect();
     let clients = clients.filter(|all| !all.is_empty()).ok_or_else(|| args.wrong("clients"))?;

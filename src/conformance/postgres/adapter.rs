@@ -11,7 +11,7 @@ use super::server::Server;
 use super::session_state::Timeouts;
 use super::sql::parse;
 use crate::adapter::Adapter;
-use crate::compare::StepOutcome;
+use crate::compare::{Played, StepOutcome};
 use crate::fields::StepFields;
 use crate::runner::Runner;
 use crate::testbed::{Testbed, clients};
@@ -35,7 +35,7 @@ impl Adapter for PostgresProtocol {
         Ok((PostgresProtocol { connected: Set::new(), is_recovering: false }, testbed))
     }
 
-    fn ask(runner: &mut Runner<'_, Self>, step: &Step) -> Result<StepOutcome<Reply>, NotModelled> {
+    fn ask(runner: &mut Runner<'_, Self>, step: &Step) -> Played<Reply> {
         let statements = parse(sql_of(step)?)?;
         // Several statements form one transaction. That cannot matter in a setup that succeeds.
         let is_setup = step.client == "setup" && step.reply["type"] == "ok";

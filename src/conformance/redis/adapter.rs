@@ -8,7 +8,7 @@ use super::protocol::{RedisProtocol, send};
 use super::redlock::Tries;
 use super::{command_parser, servers};
 use crate::adapter::Adapter;
-use crate::compare::StepOutcome;
+use crate::compare::{Played, StepOutcome};
 use crate::fields::StepFields;
 use crate::protocol::Protocol;
 use crate::runner::{PATIENCE, Runner};
@@ -16,7 +16,7 @@ use crate::testbed::{Testbed, clients};
 use crate::transcript::{NotModelled, Step, Transcript};
 
 impl Adapter for RedisProtocol {
-    fn open(transcript: &Transcript, _: usize) -> Result<(RedisProtocol, Testbed), NotModelled> {
+    fn open(transcript: &Transcript, _: usize) -> Result<(Self, Testbed), NotModelled> {
         let version = servers::version(&transcript.version)?;
         let persistence = servers::persistence(&transcript.server)?;
         let (servers, replicas) = servers::nodes(transcript)?;
@@ -34,10 +34,7 @@ impl Adapter for RedisProtocol {
     }
 
     /// Runs a client's command, or evaluates its library's conclusion.
-    fn ask(
-        runner: &mut Runner<'_, RedisProtocol>,
-        step: &Step,
-    ) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+    fn ask(runner: &mut Runner<'_, Self>, step: &Step) -> Played<ServerAnswer> {
         if step.client == "harness" {
             return Err(format!("the experiment {}", step.name));
         }
@@ -67,7 +64,7 @@ impl Adapter for RedisProtocol {
     }
 
     fn change(
-        runner: &mut Runner<'_, RedisProtocol>,
+        runner: &mut Runner<'_, Self>,
         step: &Step,
         args: &StepFields<'_>,
     ) -> Result<Option<StepOutcome<ServerAnswer>>, NotModelled> {
@@ -92,7 +89,7 @@ fn agree(step: &Step, argv: &[String]) -> Result<(), NotModelled> {
 fn replication(
     runner: &mut Runner<'_, RedisProtocol>,
     args: &StepFields<'_>,
-) -> Result<StepOutcome<ServerAnswer>, NotModelled> {
+) -> Played<ServerAnswer> {
     let server = |name: &str| runner.node(Some(args.word(name)?));
     let (master, replica) = (server("master")?, server("replica")?);
     args.done()?;

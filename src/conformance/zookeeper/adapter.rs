@@ -4,12 +4,12 @@ use lockscope_core::sim::{ProcId, Table};
 use serde_json::{Value, json};
 
 use super::kazoo::AppLog;
-use super::protocol::ZooKeeperProtocol;
+use super::protocol::{ZkRunner, ZooKeeperProtocol};
 use super::raw_client::{connect, ping, seen, send};
 use super::roles::{Roles, role};
 use super::{herd, kazoo, kazoo_steps, requests, servers};
 use crate::adapter::Adapter;
-use crate::compare::{StepOutcome, is_within};
+use crate::compare::{Played, StepOutcome, is_within};
 use crate::environment::WorldChange;
 use crate::fields::StepFields;
 use crate::protocol::Protocol;
@@ -18,10 +18,7 @@ use crate::testbed::{Testbed, clients};
 use crate::transcript::{NotModelled, Step, Transcript};
 
 impl Adapter for ZooKeeperProtocol {
-    fn open(
-        transcript: &Transcript,
-        turn: usize,
-    ) -> Result<(ZooKeeperProtocol, Testbed), NotModelled> {
+    fn open(transcript: &Transcript, turn: usize) -> Result<(Self, Testbed), NotModelled> {
         servers::version(&transcript.version)?;
         let described = servers::described(&transcript.server)?;
         let (servers, modes) = servers::servers(&described);
@@ -51,10 +48,7 @@ impl Adapter for ZooKeeperProtocol {
         self.roles.turns()
     }
 
-    fn ask(
-        runner: &mut Runner<'_, ZooKeeperProtocol>,
-        step: &Step,
-    ) -> Result<StepOutcome<Value>, NotModelled> {
+    fn ask(runner: &mut Runner<'_, Self>, step: &Step) -> Played<Value> {
         if step.client == "harness" {
             return herd::experiment(runner, step);
         }
@@ -83,7 +77,7 @@ impl Adapter for ZooKeeperProtocol {
     }
 
     fn change(
-        runner: &mut Runner<'_, ZooKeeperProtocol>,
+        runner: &mut Runner<'_, Self>,
         step: &Step,
         args: &StepFields<'_>,
     ) -> Result<Option<StepOutcome<Value>>, NotModelled> {
@@ -131,7 +125,7 @@ impl Adapter for ZooKeeperProtocol {
     }
 
     fn changed(
-        runner: &mut Runner<'_, ZooKeeperProtocol>,
+        runner: &mut Runner<'_, Self>,
         step: &Step,
         change: &WorldChange,
     ) -> Option<StepOutcome<Value>> {
@@ -157,22 +151,16 @@ impl Adapter for ZooKeeperProtocol {
 }
 
 /// The raw connection that a step is about.
-fn connection(
-    runner: &Runner<'_, ZooKeeperProtocol>,
-    args: &StepFields<'_>,
-) -> Result<ProcId, NotModelled> {
+fn connection(runner: &ZkRunner<'_>, args: &StepFields<'_>) -> Result<ProcId, NotModelled> {
     let client = runner.testbed.client(args.word("client")?);
     let raw = client.filter(|client| !runner.protocol.runs_library(*client));
     raw.ok_or_else(|| args.wrong("client"))
 }
 
 /// Waits for a new leader. With `followed`, checks that it followed the previous leader.
-fn new_leader(runner: &mut Runner<'_, ZooKeeperProtocol>, followed: bool) -> StepOutcome<Value> {
+fn new_leader(runner: &mut ZkRunner<'_>, followed: bool) -> StepOutcome<Value> {
     let before = runner.protocol.roles.followers().to_vec();
-    let elected = runner.wait_until(|runner| {
-        let (roles, testbed) = (&mut runner.protocol.roles, &runner.testbed);
-        roles.elected(testbed)
-    });
+    let elected = runner.wait_until(|runner| runner.protocol.roles.elected(&runner.testbed));
     let leader = runner.protocol.roles.leader();
     match (elected, leader.is_some_and(|leader| before.contains(&leader)) || !followed) {
         (false, _) => StepOutcome::Failed("there is no leader".into()),
@@ -183,14 +171,13 @@ fn new_leader(runner: &mut Runner<'_, ZooKeeperProtocol>, followed: bool) -> Ste
 
 /// Waits for a push message to a client and checks its delay.
 fn wait_for_event(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut ZkRunner<'_>,
     client: ProcId,
     args: &StepFields<'_>,
-) -> Result<StepOutcome<Value>, NotModelled> {
+) -> Played<Value> {
     let mut limits = Vec::new();
     for (name, bounds) in args.rest() {
-        let whose = name.strip_prefix("elapsed_since_last_request_of_");
-        let whose = whose.and_then(|name| name.strip_suffix("_ms"));
+        let whose = name.strip_circumfix("elapsed_since_last_request_of_", "_ms");
         let whose = whose.and_then(|name| runner.testbed.client(name));
         let link = whose.and_then(|whose| runner.protocol.links.get(&whose));
         let asked = link.ok_or_else(|| args.wrong(name))?.asked;
@@ -213,10 +200,7 @@ fn wait_for_event(
 }
 
 /// The epochs of two transactions that the record names.
-fn epochs(
-    runner: &Runner<'_, ZooKeeperProtocol>,
-    step: &Step,
-) -> Result<StepOutcome<Value>, NotModelled> {
+fn epochs(runner: &ZkRunner<'_>, step: &Step) -> Played<Value> {
     let of = |side: &str| {
         let name = step.reply.get(side).and_then(|side| side.get("of")).and_then(Value::as_str);
         let name = name.ok_or_else(|| format!("epochs without `{side}`"))?;

@@ -181,10 +181,7 @@ pub fn same(
         (Value::Object(bounds), Value::Number(number)) => {
             let thousands = number.as_i64().and_then(|number| number.checked_mul(1_000));
             let bounds = bounds.get("bounds").unwrap_or(recorded);
-            match is_within(bounds, thousands.unwrap_or(i64::MAX))? {
-                true => Ok(()),
-                false => Err(Difference::Other),
-            }
+            is_within(bounds, thousands.unwrap_or(i64::MAX))?.ok_or(Difference::Other)
         }
         (Value::Array(values), Value::Array(others)) if values.len() == others.len() => {
             let mut pairs = values.iter().zip(others);
@@ -192,8 +189,7 @@ pub fn same(
         }
         (Value::String(name), Value::Number(number)) if is_symbol(name) => {
             let number = number.as_u64().map(i128::from).or(number.as_i64().map(i128::from));
-            let named = number.is_some_and(|number| symbols.is(name, number));
-            if named { Ok(()) } else { Err(Difference::Other) }
+            number.is_some_and(|number| symbols.is(name, number)).ok_or(Difference::Other)
         }
         _ if recorded == said => Ok(()),
         // A session id has 64 bits and may be written signed or unsigned.

@@ -5,12 +5,12 @@ use lockscope_core::sim::{Micros, ProcId};
 use lockscope_core::systems::zookeeper::{Change, CreateMode, Path, Request, Zxid};
 use serde_json::{Value, json};
 
-use super::protocol::{Push, ZooKeeperProtocol};
+use super::protocol::{Push, ZkRunner};
 use super::raw_client::send;
-use crate::compare::StepOutcome;
+use crate::compare::{Played, StepOutcome};
 use crate::fields::StepFields;
-use crate::runner::{PATIENCE, Runner};
-use crate::transcript::{NotModelled, Step, Transcript};
+use crate::runner::PATIENCE;
+use crate::transcript::{Step, Transcript};
 
 /// The maximum number of clients in a herd.
 const MOST: u64 = 100;
@@ -47,10 +47,7 @@ struct HerdClient {
 }
 
 /// Runs an experiment.
-pub fn experiment(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
-    step: &Step,
-) -> Result<StepOutcome<Value>, NotModelled> {
+pub fn experiment(runner: &mut ZkRunner<'_>, step: &Step) -> Played<Value> {
     if step.name != "herd_run" {
         return Err(format!("the experiment {}", step.name));
     }
@@ -116,7 +113,7 @@ pub fn experiment(
 
 /// Each client gets a session and a place in the queue.
 fn gather(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut ZkRunner<'_>,
     parent: &Path,
     count: u64,
 ) -> Result<Vec<HerdClient>, StepOutcome<Value>> {
@@ -147,7 +144,7 @@ fn create(path: Path, mode: CreateMode) -> Request {
 
 /// Sets a waiter's watch.
 fn watch(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut ZkRunner<'_>,
     parent: &Path,
     waiters: &[HerdClient],
     place: usize,
@@ -163,7 +160,7 @@ fn watch(
 }
 
 fn call(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
+    runner: &mut ZkRunner<'_>,
     waiter: &HerdClient,
     request: Request,
 ) -> Result<Value, StepOutcome<Value>> {

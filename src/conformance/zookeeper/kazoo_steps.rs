@@ -6,13 +6,12 @@ use lockscope_core::systems::zookeeper::Zxid;
 use serde_json::{Value, json};
 
 use super::kazoo::{AppCommand, AppEntries};
-use super::protocol::{Push, ZooKeeperProtocol};
+use super::protocol::{Push, ZkRunner};
 use super::requests;
-use crate::compare::StepOutcome;
+use crate::compare::{Played, StepOutcome};
 use crate::fields::StepFields;
-use crate::runner::Runner;
 use crate::testbed::span;
-use crate::transcript::{NotModelled, Step, Transcript};
+use crate::transcript::{Step, Transcript};
 
 /// The names of a transcript's kazoo clients.
 pub fn client_names(transcript: &Transcript) -> Vec<String> {
@@ -26,11 +25,7 @@ pub fn client_names(transcript: &Transcript) -> Vec<String> {
 }
 
 /// Runs an application's call to the library.
-pub fn call(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
-    client: ProcId,
-    step: &Step,
-) -> Result<StepOutcome<Value>, NotModelled> {
+pub fn call(runner: &mut ZkRunner<'_>, client: ProcId, step: &Step) -> Played<Value> {
     if step.name != "kazoo.create" {
         return Err(step.name.clone());
     }
@@ -60,14 +55,14 @@ pub fn call(
 }
 
 /// Resets a stopped client's log, so that it covers only the time after the resume.
-pub fn suspended(runner: &Runner<'_, ZooKeeperProtocol>, client: ProcId) {
+pub fn suspended(runner: &ZkRunner<'_>, client: ProcId) {
     if let Some(app_log) = runner.protocol.app_logs.get(&client) {
         *app_log.0.borrow_mut() = AppEntries { woken: true, ..AppEntries::default() };
     }
 }
 
 /// Reports a resumed client's log as an event of the step, if the recording has such an event.
-pub fn resumed(runner: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId, step: &Step) {
+pub fn resumed(runner: &mut ZkRunner<'_>, client: ProcId, step: &Step) {
     let name = runner.testbed.name(client).to_string();
     let Some(app_log) = runner.protocol.app_logs.get(&client).cloned() else { return };
     if !step.events.iter().any(|e| e.client == name && e.what["type"] == "client_log") {

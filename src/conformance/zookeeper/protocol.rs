@@ -15,9 +15,13 @@ use super::{answers, requests};
 use crate::compare::{Difference, Symbols, any_order_after};
 use crate::fields::StepFields;
 use crate::protocol::{Decoded, Protocol};
+use crate::runner::Runner;
 use crate::testbed::Testbed;
 use crate::transcript::{NotModelled, RecordedEvent, Step, Transcript};
 use crate::value_text::describe_value;
+
+/// Replays a ZooKeeper transcript.
+pub type ZkRunner<'t> = Runner<'t, ZooKeeperProtocol>;
 
 /// A push message to a client.
 #[derive(Clone, Debug)]

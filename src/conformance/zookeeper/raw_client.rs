@@ -7,21 +7,16 @@ use lockscope_core::systems::Body;
 use lockscope_core::systems::zookeeper::{Packet, Password, Request, SessionId, Zxid};
 use serde_json::Value;
 
-use super::protocol::ZooKeeperProtocol;
-use crate::compare::StepOutcome;
+use super::protocol::{ZkRunner, ZooKeeperProtocol};
+use crate::compare::{Played, StepOutcome};
 use crate::fields::StepFields;
 use crate::protocol::Protocol;
-use crate::runner::{PATIENCE, Runner};
+use crate::runner::PATIENCE;
 use crate::testbed::span;
 use crate::transcript::{NotModelled, Step};
 
 /// Sends a request and returns the number that its reply will carry.
-pub fn send(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
-    client: ProcId,
-    server: ProcId,
-    request: Request,
-) -> u64 {
+pub fn send(runner: &mut ZkRunner<'_>, client: ProcId, server: ProcId, request: Request) -> u64 {
     let number = runner.testbed.next_request();
     let request = Rc::new(request);
     runner.protocol.asked.insert(number, (client, request.clone()));
@@ -34,11 +29,7 @@ pub fn send(
 
 /// Connects a client with a new or a named session. The client retries while servers elect or start
 /// up, as the recorded client did.
-pub fn connect(
-    runner: &mut Runner<'_, ZooKeeperProtocol>,
-    client: ProcId,
-    step: &Step,
-) -> Result<StepOutcome<Value>, NotModelled> {
+pub fn connect(runner: &mut ZkRunner<'_>, client: ProcId, step: &Step) -> Played<Value> {
     let args = StepFields::new(&step.name, &step.args);
     // A negative timeout is clamped like zero.
     let timeout = span(args.number("timeout_ms")?.max(0))?;
@@ -85,7 +76,7 @@ pub fn connect(
 
 /// The session that a client names, with its password.
 fn session(
-    runner: &Runner<'_, ZooKeeperProtocol>,
+    runner: &ZkRunner<'_>,
     args: &StepFields<'_>,
 ) -> Result<Option<(SessionId, Password)>, NotModelled> {
     let id = match args.need("session")? {
@@ -105,7 +96,7 @@ fn session(
 }
 
 /// Parses a last seen zxid: a symbol, a number, or a client's zxid when its connection dropped.
-pub fn seen(runner: &Runner<'_, ZooKeeperProtocol>, said: &Value) -> Result<Zxid, NotModelled> {
+pub fn seen(runner: &ZkRunner<'_>, said: &Value) -> Result<Zxid, NotModelled> {
     let unknown = || format!("what a client has seen: {said}");
     let of = |name: &str| runner.testbed.find(name).filter(|_| !name.is_empty());
     match said {
@@ -124,7 +115,7 @@ pub fn seen(runner: &Runner<'_, ZooKeeperProtocol>, said: &Value) -> Result<Zxid
 }
 
 /// Pings the client's server and waits for the reply.
-pub fn ping(runner: &mut Runner<'_, ZooKeeperProtocol>, client: ProcId) -> StepOutcome<Value> {
+pub fn ping(runner: &mut ZkRunner<'_>, client: ProcId) -> StepOutcome<Value> {
     let Some(server) = runner.protocol.links.get(&client).and_then(|link| link.server) else {
         return StepOutcome::ConnectionClosed;
     };
