@@ -86,10 +86,8 @@ impl LaneStatuses<'_> {
             let first = setup.invariant.as_ref().and_then(|i| i.first_var()).filter(own);
             let first = first.or_else(|| (0..names.homes.len()).find(own));
             let initial = first.and_then(|i| Some((i, setup.cells.get(i)?)));
-            let text = match initial {
-                Some((cell, value)) => format!("{} = {value}", names.cells[cell]),
-                None => String::new(),
-            };
+            let text =
+                initial.map_or_default(|(cell, value)| format!("{} = {value}", names.cells[cell]));
             self.set(EventId(0), node, text);
         }
     }

@@ -1,5 +1,6 @@
 //! Draws messages: single arrows, bundles and replication rounds.
 
+use super::icons::disc;
 use super::primitives::{Dash, Fill, Primitive, pen, push_tenths, stroked, through, trace};
 use crate::palette::Role;
 use crate::picture::{Fate, Point};
@@ -17,10 +18,7 @@ pub(super) fn message_arrow(track: &[Point], fate: Fate, soft: bool, role: Role)
     match fate {
         Fate::Arrives => vec![line, arrow_head(from, to, if soft { 60 } else { 80 }, role)],
         Fate::Lost => vec![line, cross(to, (to.x - from.x).signum(), role)],
-        Fate::Open => {
-            let ring = Some(pen(role, 15, Dash::Solid));
-            vec![line, Primitive::Circle { at: to, tenths: 35, pen: ring, fill: Fill::Ground }]
-        }
+        Fate::Open => vec![line, disc(to, 35, pen(role, 15, Dash::Solid))],
     }
 }
 
@@ -52,12 +50,7 @@ pub(super) fn replication_round(
     role: Role,
 ) -> Vec<Primitive> {
     let mut drawn = vec![arrows(legs, 8, role)];
-    drawn.extend(acks.iter().map(|at| Primitive::Circle {
-        at: *at,
-        tenths: 25,
-        pen: Some(pen(role, 13, Dash::Solid)),
-        fill: Fill::Ground,
-    }));
+    drawn.extend(acks.iter().map(|at| disc(*at, 25, pen(role, 13, Dash::Solid))));
     drawn.extend(decides.map(|at| Primitive::Circle {
         at,
         tenths: 45,

@@ -64,7 +64,7 @@ pub(super) fn icon(shape: &Shape, at: Point, role: Role) -> Vec<Primitive> {
     }
 }
 
-fn disc(at: Point, radius: i32, pen: Pen) -> Primitive {
+pub(super) fn disc(at: Point, radius: i32, pen: Pen) -> Primitive {
     Primitive::Circle { at, tenths: radius, pen: Some(pen), fill: Fill::Ground }
 }
 

@@ -78,9 +78,8 @@ impl Mark {
 
     /// Makes these marks one label. A part of a label could say something false.
     pub(super) fn join(parts: &mut [Mark]) {
-        let Some(whole) = parts.iter().map(|part| part.bounds).reduce(|a, b| a.union(&b)) else {
-            return;
-        };
+        let whole =
+            parts.iter().map(|part| part.bounds).reduce(|a, b| a.union(&b)).unwrap_or_default();
         parts.iter_mut().for_each(|part| part.whole = whole);
     }
 

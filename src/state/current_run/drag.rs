@@ -121,10 +121,8 @@ impl State {
     /// The current drag handles. The dragged handle stays under the pointer even when the run
     /// changes.
     pub fn drag_handles(&self) -> Vec<DragHandle> {
-        let mut drag_handles = match self.head().event {
-            Some(_) => self.show().drag_handles(self.head().at),
-            None => Vec::new(),
-        };
+        let mut drag_handles =
+            self.head().event.map_or_default(|_| self.show().drag_handles(self.head().at));
         let Some(drag) = &self.current.editing.drag else { return drag_handles };
         let y = drag.map.y_of(drag.edge);
         match drag_handles.iter_mut().find(|g| g.number == drag.number) {

@@ -100,11 +100,7 @@ impl State {
     /// The sentence for the edit with this index.
     pub fn edit_in_words(&self, index: usize) -> String {
         let run = &self.show().run;
-        run.compiled
-            .edits
-            .get(index)
-            .map(|edit| edit_sentence(run.names(), edit))
-            .unwrap_or_default()
+        run.compiled.edits.get(index).map_or_default(|edit| edit_sentence(run.names(), edit))
     }
 
     /// The key and the value of the lock's TTL, if the system has one.

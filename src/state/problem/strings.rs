@@ -32,7 +32,6 @@ pub const WITHSTOOD: &str = "Watch what it withstood";
 pub const BOUNDS: &str = "What the adversary tried, and what it left out";
 
 pub const ENDED: &str = "The run has ended.";
-pub use crate::strings::REPLAY;
 pub const BEFORE_PLAYING: &str = "Play the program, and pause a client yourself.";
 
 pub fn link_refused(why: &str) -> String {
