@@ -3,12 +3,17 @@
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 pub use web_sys::window;
-use web_sys::{Document, Element, HtmlInputElement, PointerEvent};
+use web_sys::{Document, Element, Event, HtmlInputElement, PointerEvent};
 use yew::TargetCast;
 
 /// The page's document.
 pub fn document() -> Option<Document> {
     window()?.document()
+}
+
+/// The element with this id, if it is a `T`.
+pub fn by_id<T: JsCast>(id: &str) -> Option<T> {
+    document()?.get_element_by_id(id)?.dyn_into().ok()
 }
 
 /// A fact that the site build left in an attribute of the boot script.
@@ -26,10 +31,18 @@ pub fn confirm(question: &str) -> bool {
 pub fn listen(
     target: &web_sys::EventTarget,
     name: &'static str,
-    mut call: impl FnMut(web_sys::Event) + 'static,
+    mut call: impl FnMut(Event) + 'static,
 ) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(target, name, options, move |event| call(event.clone()))
+}
+
+/// [`listen`] on the window.
+pub fn listen_to_window(
+    name: &'static str,
+    call: impl FnMut(Event) + 'static,
+) -> Option<EventListener> {
+    Some(listen(&window()?.into(), name, call))
 }
 
 /// Scrolls as little as possible to show the element with this id.
@@ -47,8 +60,7 @@ pub fn scroll_into_sight(element: &web_sys::Element) {
 
 /// The value of the field with this id.
 pub fn typed(id: &str) -> Option<String> {
-    let field = document()?.get_element_by_id(id)?.dyn_into::<HtmlInputElement>().ok()?;
-    Some(field.value())
+    Some(by_id::<HtmlInputElement>(id)?.value())
 }
 
 /// Whether the target or one of its ancestors matches the selector.
@@ -77,8 +89,6 @@ pub fn has_pointer(event: &PointerEvent) -> bool {
 
 /// Opens the `details` with this id. Returns whether it was there, and closed.
 pub fn unfold(id: &str) -> bool {
-    let closed = document().and_then(|page| page.get_element_by_id(id));
-    closed
-        .filter(|one| !one.has_attribute("open"))
-        .is_some_and(|one| one.set_attribute("open", "").is_ok())
+    let closed = by_id::<Element>(id).filter(|one| !one.has_attribute("open"));
+    closed.is_some_and(|one| one.set_attribute("open", "").is_ok())
 }

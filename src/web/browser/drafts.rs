@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use lockscope_core::sim::Table;
 use yew::prelude::*;
 
-use super::dom::{listen, window};
+use super::dom::listen_to_window;
 use super::storage::{can_store, local, read_item, session, write_item};
 use super::students;
 
@@ -91,8 +91,7 @@ pub fn use_drafts() -> UseForceUpdateHandle {
     use_effect_with((), move |()| {
         let again = move |_| heard.force_update();
         // A page that the browser has kept for Back has missed the storage's events.
-        let listeners = window()
-            .map(|window| ["storage", "pageshow"].map(|name| listen(&window, name, again.clone())));
+        let listeners = ["storage", "pageshow"].map(|name| listen_to_window(name, again.clone()));
         move || drop(listeners)
     });
     redraw

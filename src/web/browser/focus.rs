@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, FocusOptions, HtmlElement, KeyboardEvent};
 
 use super::device::{has_layout, is_framed};
-use super::dom::{document, inside};
+use super::dom::{by_id, document, inside};
 use super::flush::flush_renders;
 use super::pending;
 
@@ -23,9 +23,7 @@ pub fn takes_key(target: Option<web_sys::EventTarget>, key: &str) -> bool {
 
 /// Focuses the element with this id. Returns whether it exists.
 pub fn focus(id: &str) -> bool {
-    let element = document().and_then(|d| d.get_element_by_id(id));
-    let element = element.and_then(|e| e.dyn_into::<HtmlElement>().ok());
-    element.is_some_and(|e| e.focus().is_ok())
+    by_id::<HtmlElement>(id).is_some_and(|e| e.focus().is_ok())
 }
 
 /// Acts in the next task. Yew may spread a slow render over more tasks, so this finishes it first.
@@ -63,8 +61,7 @@ pub fn keep_focus(id: &'static str) {
 
 /// Focuses the field with this id and selects its text. Returns whether it exists.
 pub fn select(id: &str) -> bool {
-    let element = document().and_then(|d| d.get_element_by_id(id));
-    let Some(field) = element.and_then(|e| e.dyn_into::<web_sys::HtmlInputElement>().ok()) else {
+    let Some(field) = by_id::<web_sys::HtmlInputElement>(id) else {
         return false;
     };
     let _ = field.focus();

@@ -11,7 +11,7 @@ use web_sys::{File, FileList, HtmlInputElement};
 use yew::platform::pinned::oneshot;
 use yew::prelude::*;
 
-use super::dom::{listen, window};
+use super::dom::listen_to_window;
 use super::worker::Worker;
 
 /// The files of an input element, or of a drop's `dataTransfer`.
@@ -40,12 +40,10 @@ pub fn use_drops(on_files: Callback<Vec<File>>) {
                 on_files.emit(files);
             }
         };
-        let listeners = window().map(|window| {
-            [
-                listen(&window, "dragover", |event| event.prevent_default()),
-                listen(&window, "drop", on_drop),
-            ]
-        });
+        let listeners = [
+            listen_to_window("dragover", |event| event.prevent_default()),
+            listen_to_window("drop", on_drop),
+        ];
         move || drop(listeners)
     });
 }

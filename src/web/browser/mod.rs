@@ -43,8 +43,8 @@ pub use device::{
     use_layout, use_media,
 };
 pub use dom::{
-    built, capture_pointer, confirm, document, has_pointer, listen, marked, scroll_into_sight,
-    scroll_to_nearest, typed, unfold, window,
+    built, by_id, capture_pointer, confirm, document, has_pointer, listen, listen_to_window,
+    marked, scroll_into_sight, scroll_to_nearest, typed, unfold,
 };
 pub use flush::{flush_before_input, flush_renders};
 pub use focus::{

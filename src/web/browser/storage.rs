@@ -24,7 +24,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::{Callback, hook, use_effect_with};
 
 use super::dispatch::{Dispatcher, Shared, StateProps};
-use super::{listen, pending, window};
+use super::{listen_to_window, pending};
 use crate::browser;
 
 /// The delay before saving a change, in milliseconds.
@@ -219,22 +219,19 @@ pub fn use_store(state: &Shared<State>, to: &Dispatcher, with_saving: WithSaving
         let id = latest.saved_key();
         let take_over =
             Callback::from(move |saving: &Saving| (saving.take_over)(&latest.saved_key(), &sender));
-        let listeners = window().map(|window| {
-            let hear = move |event: web_sys::Event| {
-                let key =
-                    js_sys::Reflect::get(&event, &"key".into()).ok().and_then(|k| k.as_string());
-                // The key may be another site's. Reading this site's work again does no harm.
-                if key.is_some_and(|key| {
-                    key.ends_with(OLD_KEY) || key.ends_with(&*format!("{KEY}{id}"))
-                }) {
-                    with_saving(take_over.clone());
-                }
-            };
-            // A phone may end a hidden tab without any further event.
-            let [leave, hide] =
-                ["pagehide", "visibilitychange"].map(|name| listen(&window, name, |_| flush()));
-            [listen(&window, "storage", hear), leave, hide]
-        });
+        let hear = move |event: web_sys::Event| {
+            let key = js_sys::Reflect::get(&event, &"key".into()).ok().and_then(|k| k.as_string());
+            // The key may be another site's. Reading this site's work again does no harm.
+            if key
+                .is_some_and(|key| key.ends_with(OLD_KEY) || key.ends_with(&*format!("{KEY}{id}")))
+            {
+                with_saving(take_over.clone());
+            }
+        };
+        // A phone may end a hidden tab without any further event.
+        let leaving =
+            ["pagehide", "visibilitychange"].map(|name| listen_to_window(name, |_| flush()));
+        let listeners = (listen_to_window("storage", hear), leaving);
         move || {
             flush();
             drop(listeners);
@@ -268,8 +265,7 @@ pub fn import(bytes: &[u8], page: Option<&StateProps>) -> String {
     }
     let came = with_store(|store, local| work_file::open(store, local, bytes));
     if let Some(page) = page {
-        let kept = with_store(|store, local| store.recall(local, &key));
-        page.to.dispatch(Action::Work(WorkAction::TakeOver(Rc::new(kept))));
+        take_over(&key, &page.to);
     }
     came.map_or_else(|refusal| refusal, |opened| summary(&opened, &key))
 }

@@ -30,10 +30,11 @@ use super::saved_work_chunk::{self, SavedWorkChunk};
 use super::story::edition::newest_link;
 use super::timing_chunk::{self, TimingChunk};
 use super::translation::translatable;
+use super::widgets::button;
 use super::workbench_chunk::{self, Download, WorkbenchChunk};
 use crate::browser::dispatch::Shared;
 use crate::browser::site::{self, show_panic};
-use crate::browser::{self, lessons, listen, own_file, pending, storage, tab_memory};
+use crate::browser::{self, lessons, own_file, pending, storage, tab_memory};
 
 type StartPageChunks = (Download<OpeningChunk>, Download<PlaygroundChunk>);
 
@@ -56,10 +57,7 @@ pub fn start(
     yew::set_custom_panic_hook(Box::new(|info| show_panic(&info.to_string())));
     browser::load_settings();
     browser::flush_before_input();
-    let Some(root) = browser::window()
-        .and_then(|window| window.document())
-        .and_then(|document| document.get_element_by_id("app"))
-    else {
+    let Some(root) = browser::by_id("app") else {
         show_panic("The page has no element with the id \"app\" to draw into.");
         return;
     };
@@ -74,11 +72,9 @@ fn App() -> Html {
     let setter = route.setter();
     use_effect_with((), move |()| {
         let mut visit = 0;
-        let listener = browser::window().map(|window| {
-            listen(&window, "route", move |_| {
-                visit += 1;
-                setter.set((visit, Route::parse(&site::route())));
-            })
+        let listener = browser::listen_to_window("route", move |_| {
+            visit += 1;
+            setter.set((visit, Route::parse(&site::route())));
         });
         move || drop(listener)
     });
@@ -99,7 +95,7 @@ struct StartPageProps {
 /// Puts the playground in its place on the start page, if the page has one.
 #[component]
 fn StartPage(props: &StartPageProps) -> Html {
-    let host = browser::document().and_then(|document| document.get_element_by_id("playground"));
+    let host = browser::by_id::<Element>("playground");
     let stage = use_state(|| None::<Html>);
     let (is_first, setter) = (stage.is_none(), stage.setter());
     use_effect_with(props.visit, move |_| {
@@ -142,12 +138,7 @@ enum Failure {
 /// Explains a failure and offers its remedy.
 fn explain(failure: &Failure, id: &str, again: Callback<MouseEvent>) -> Html {
     let (words, remedy) = match failure {
-        Failure::Broken(words) => (
-            words.clone(),
-            html! {
-                <button type="button" class="plain" onclick={again}>{ strings::TRY_AGAIN }</button>
-            },
-        ),
+        Failure::Broken(words) => (words.clone(), button("plain", again, strings::TRY_AGAIN)),
         Failure::NoEdition(words) => (words.clone(), html! { <p>{ newest_link(id) }</p> }),
         Failure::NeedsFile(ask) => (strings::needs_file(id), ask(id)),
     };

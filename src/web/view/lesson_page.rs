@@ -26,7 +26,7 @@ use super::story::contents::contents;
 use super::story::controls::{previous_button, story_controls, story_tools};
 use super::story::words::words;
 use super::translation::translatable;
-use super::widgets::toggle_with_subtitle;
+use super::widgets::{button, toggle_with_subtitle};
 use super::workbench_chunk::{self, use_workbench_chunk};
 use crate::browser::animation::{Animation, Nodes, use_animation};
 use crate::browser::dispatch::{Shared, StateProps, on_click, use_page};
@@ -288,7 +288,7 @@ fn link_notes(StateProps { state, to }: &StateProps) -> Html {
                         <li>{ isolated(note) }</li>
                     }
                 </ul>
-                <button type="button" class="plain" {onclick}>{ strings::CLOSE }</button>
+                { button("plain", onclick, strings::CLOSE) }
             </section>
         }
     }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::open_file::OpenFile;
 use super::storage_warning::save_work;
 use super::translation::translatable;
+use super::widgets::button;
 
 #[component]
 pub fn MyWork() -> Html {
@@ -19,7 +20,7 @@ pub fn MyWork() -> Html {
                 <h1>{ MY_WORK }</h1>
                 <p>{ ABOUT }</p>
                 <div class="files" role="group" aria-label={FILES}>
-                    <button type="button" class="plain" {onclick}>{ SAVE_WORK }</button>
+                    { button("plain", onclick, SAVE_WORK) }
                     <OpenFile />
                     <p role="status">{ *result }</p>
                 </div>

@@ -168,14 +168,12 @@ pub fn use_handout(state: &State) -> Html {
     let asked = use_state_eq(|| false);
     let setter = asked.setter();
     use_effect_with((), move |()| {
-        let listeners = browser::window().map(|window| {
-            [("beforeprint", true), ("afterprint", false)].map(|(name, now)| {
-                let setter = setter.clone();
-                listen(&window, name, move |_| {
-                    setter.set(now);
-                    // The browser prints the DOM as it is when this handler returns.
-                    browser::flush_renders();
-                })
+        let listeners = [("beforeprint", true), ("afterprint", false)].map(|(name, now)| {
+            let setter = setter.clone();
+            browser::listen_to_window(name, move |_| {
+                setter.set(now);
+                // The browser prints the DOM as it is when this handler returns.
+                browser::flush_renders();
             })
         });
         move || drop(listeners)

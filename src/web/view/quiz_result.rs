@@ -7,6 +7,7 @@ use lockscope_state::strings::quiz;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
+use super::widgets::button;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::site;
 
@@ -25,7 +26,7 @@ pub fn quiz_result(StateProps { state, to }: &StateProps) -> Html {
         let onclick = on_click(to, Action::Story(StoryAction::Open(Content::Feedback(index))));
         html! {
             <li class={result.map(|is_right| if is_right { "is-right" } else { "is-missed" })}>
-                <button type="button" class="link" {onclick}>{ isolated(topic) }</button>
+                { button("link", onclick, isolated(topic)) }
                 if !in_class {
                     <span class="aloud">{ quiz::result(*result) }</span>
                 }

@@ -17,6 +17,7 @@ use super::course_frame::course_frame;
 use super::handlers::on_copy;
 use super::race_track::{RacePhase, RaceTrack};
 use super::translation::translatable;
+use super::widgets::button;
 use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
 use crate::browser::svg_nodes::node;
@@ -177,19 +178,11 @@ fn sharing(open: &OpenRace, route: &str, tell: Callback<&'static str>) -> Html {
     let print = Callback::from(|_: MouseEvent| browser::print());
     html! {
         <>
-            <button type="button" class="quietly" onclick={copy}>{ strings::COPY_LINK }</button>
+            { button("quietly", copy, strings::COPY_LINK) }
             if !open.place.own_file {
-                <button type="button" class="quietly frame-copy" onclick={frame}>
-                    { strings::COPY_FRAME }
-                </button>
+                { button("quietly frame-copy", frame, strings::COPY_FRAME) }
             }
-            <button
-                type="button"
-                class="quietly"
-                onclick={print}
-            >
-                { strings::RACE_PRINT }
-            </button>
+            { button("quietly", print, strings::RACE_PRINT) }
         </>
     }
 }

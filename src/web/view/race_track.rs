@@ -11,7 +11,7 @@ use lockscope_state::strings;
 use yew::prelude::*;
 
 use super::translation::translatable;
-use super::widgets::tone;
+use super::widgets::{button, tone};
 use crate::browser;
 use crate::browser::dispatch::Shared;
 
@@ -69,9 +69,7 @@ pub fn RaceTrack(props: &RaceTrackProps) -> Html {
         <div class="race-track screen">
             <fieldset><legend>{ isolated(&props.question) }</legend>{ for rows }</fieldset>
             <p class="race-go">
-                <button type="button" class="plain" onclick={move |_| set_phase.set(next)}>
-                    { words }
-                </button>
+                { button("plain", move |_| set_phase.set(next), words) }
                 if phase == RacePhase::Running {
                     <span class="quiet">
                         { narrate::moment(Micros(now.0 / 100_000 * 100_000)) }

@@ -11,19 +11,17 @@ use yew::prelude::*;
 use super::story::controls::press_main;
 use super::story::end::MODEL_ANSWER_ID;
 use crate::browser::dispatch::StateProps;
-use crate::browser::{self, listen, pending, tab_memory};
+use crate::browser::{self, pending, tab_memory};
 
 /// Listens on the window, because keys must work with any focus or none.
 #[hook]
 pub fn use_shortcuts(props: &StateProps) {
     use_effect_with(props.clone(), move |props| {
         let props = props.clone();
-        let listener = browser::window().map(|window| {
-            listen(&window, "keydown", move |event| {
-                if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
-                    press(event, &props);
-                }
-            })
+        let listener = browser::listen_to_window("keydown", move |event| {
+            if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                press(event, &props);
+            }
         });
         move || drop(listener)
     });

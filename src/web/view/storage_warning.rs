@@ -6,6 +6,7 @@ use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use super::translation::translatable;
+use super::widgets::button;
 use crate::browser::dispatch::StateProps;
 use crate::browser::{self, drafts, storage, students};
 
@@ -27,13 +28,9 @@ pub fn StorageWarning(props: &StateProps) -> Html {
             <p class="pair">
                 { save_button(props) }
                 if discards {
-                    <button type="button" class="quietly" onclick={discard}>
-                        { strings::DISCARD }
-                    </button>
+                    { button("quietly", discard, strings::DISCARD) }
                 }
-                <button type="button" class="quietly" onclick={close}>
-                    { strings::CLOSE }
-                </button>
+                { button("quietly", close, strings::CLOSE) }
             </p>
         </section>
     })
@@ -54,5 +51,5 @@ pub fn save_button(props: &StateProps) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         to.dispatch(Action::Page(PageAction::Notice(save_work(Some(&state)))));
     });
-    html! { <button type="button" class="plain" {onclick}>{ strings::SAVE_WORK }</button> }
+    button("plain", onclick, strings::SAVE_WORK)
 }

@@ -9,6 +9,7 @@ use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
 use super::translation::translatable;
+use super::widgets::button;
 use super::workbench_chunk::Download;
 use crate::browser::animation::{Animation, Nodes};
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
@@ -58,9 +59,7 @@ pub fn TimingPicture(props: &TimingProps) -> Html {
             if *has_failed {
                 { strings::timing::NOT_LOADED }
                 { " " }
-                <button type="button" class="quietly" onclick={move |_| retry.set(false)}>
-                    { strings::timing::TRY_AGAIN }
-                </button>
+                { button("quietly", move |_| retry.set(false), strings::timing::TRY_AGAIN) }
             } else {
                 { strings::LOADING }
             }
@@ -72,9 +71,7 @@ pub fn TimingPicture(props: &TimingProps) -> Html {
 pub fn shortest_pause_button(StateProps { state, to }: &StateProps) -> Html {
     html! {
         if state.offers_timing() && state.run_with_pause().is_some() {
-            <button type="button" class="quietly shortest-pause" onclick={open_timing(to, TimingChange::ShowPause)}>
-                { strings::FIND_SHORTEST_PAUSE }
-            </button>
+            { button("quietly shortest-pause", open_timing(to, TimingChange::ShowPause), strings::FIND_SHORTEST_PAUSE) }
         }
     }
 }

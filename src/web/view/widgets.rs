@@ -3,6 +3,7 @@
 use lockscope_narrate::{Tone, isolated};
 use lockscope_state::strings;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::html::IntoEventCallback;
 use yew::prelude::*;
 
 use super::translation::translatable;
@@ -14,10 +15,23 @@ pub const PAUSE_ICON: &str = "M7 5v10M13 5v10";
 pub const TICK_ICON: &str = "M4 10.5l4 4 8-9";
 pub const PLAY_ICON: &str = "M6.5 4.5v11l9-5.5z";
 
+/// A button that needs no attributes besides its look.
+pub fn button(
+    class: &'static str,
+    onclick: impl IntoEventCallback<MouseEvent>,
+    words: impl Into<Html>,
+) -> Html {
+    html! { <button type="button" {class} {onclick}>{ words.into() }</button> }
+}
+
 /// An icon of a button, 20 by 20.
 pub fn icon(path: &'static str) -> Html {
+    svg_icon(classes!("icon"), path)
+}
+
+fn svg_icon(class: Classes, path: &'static str) -> Html {
     html! {
-        <svg class="icon" viewBox="0 0 20 20" width="20" height="20" aria-hidden="true">
+        <svg {class} viewBox="0 0 20 20" width="20" height="20" aria-hidden="true">
             <path d={path} />
         </svg>
     }
@@ -37,17 +51,7 @@ pub fn tone(tone: Option<Tone>) -> Html {
             ("tone-fenced", "M10 2l7 2.5V10c0 4-3 6.5-7 8-4-1.5-7-4-7-8V4.5zM6.5 9.5h7")
         }
     };
-    html! {
-        <svg
-            class={classes!("tone", kind)}
-            viewBox="0 0 20 20"
-            width="20"
-            height="20"
-            aria-hidden="true"
-        >
-            <path d={path} />
-        </svg>
-    }
+    svg_icon(classes!("tone", kind), path)
 }
 
 /// The `toggle` handler of a fold whose contents might open below the edge of the panel.

@@ -19,7 +19,7 @@ use crate::browser::adversary_workers::SearchProgress;
 use crate::browser::dispatch::{Shared, StateProps};
 use crate::browser::worker_pool::Workload;
 use crate::view::handlers::setting;
-use crate::view::widgets::Choice;
+use crate::view::widgets::{Choice, button};
 
 thread_local! {
     /// A learner who has watched one attack comes back for the next.
@@ -189,9 +189,7 @@ fn status(
     html! {
         <div class="adversary-status">
             <p role="status">{ answer }</p>
-            <button type="button" class="quietly" {onclick}>
-                { if is_running { strings::ADVERSARY_STOP } else { strings::ADVERSARY_AGAIN } }
-            </button>
+            { button("quietly", onclick, if is_running { strings::ADVERSARY_STOP } else { strings::ADVERSARY_AGAIN }) }
             if is_running {
                 <progress aria-label={strings::ADVERSARY_SEARCHES} value={search.percent().to_string()} max="100" />
                 <p class="so-far quiet">{ words::progress(search, progress.spent_ms()) }</p>

@@ -13,6 +13,7 @@ use crate::browser::{self, site};
 use crate::view::course_frame::{course_frame, stage_frame};
 use crate::view::stage::classroom::{ShareEntries, link_to, use_clipboard};
 use crate::view::stage::slides::PrintSlides;
+use crate::view::widgets::button;
 
 #[derive(Properties, PartialEq)]
 pub struct ExportProps {
@@ -40,26 +41,24 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
                 clipboard.tell(strings::saved_as(&name));
             }
         });
-        html! { <button type="button" class="quietly" {onclick}>{ word }</button> }
+        button("quietly", onclick, word)
     };
     let print = Callback::from(|_: MouseEvent| browser::print());
     let is_on_site = state.current.own_file().is_none();
     let more = html! {
         <>
             if is_on_site {
-                <button type="button" class="quietly" onclick={copy(|state| stage_frame(&state.lesson().title, &Route::of(state)))}>
-                    { strings::COPY_STAGE_FRAME }
-                </button>
+                { button("quietly", copy(|state| stage_frame(&state.lesson().title, &Route::of(state))), strings::COPY_STAGE_FRAME) }
             }
             <h3>{ strings::FOR_A_CLASS }</h3>
             <PrintSlides slides={move |()| lesson_slides::of_lesson(&printed)} />
-            <button type="button" class="quietly" onclick={print}>{ strings::PRINT }</button>
+            { button("quietly", print, strings::PRINT) }
             { class_links(state) }
             <h3>{ strings::WHOLE_RUN }</h3>
             { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
             { save(strings::SAVE_MARKDOWN, "md", "text/markdown", markdown) }
             { save(strings::SAVE_JSON, "json", "application/json", json) }
-            <button type="button" class="quietly" onclick={copy(mermaid)}>{ strings::COPY_MERMAID }</button>
+            { button("quietly", copy(mermaid), strings::COPY_MERMAID) }
         </>
     };
     let entries = ShareEntries {

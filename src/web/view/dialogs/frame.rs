@@ -13,6 +13,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, on_click};
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
@@ -68,7 +69,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             <div class="sheet">
                 <div class="panel-head">
                     <h2 id="dialog-title">{ isolated(&props.title) }</h2>
-                    <button type="button" class="quietly" onclick={close}>{ strings::CLOSE }</button>
+                    { button("quietly", close, strings::CLOSE) }
                 </div>
                 { props.children.clone() }
             </div>

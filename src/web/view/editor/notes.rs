@@ -8,6 +8,7 @@ use yew::prelude::*;
 use super::code_text::with_code;
 use super::field::Field;
 use crate::browser::pending;
+use crate::view::widgets::button;
 
 /// How long the keys must rest before new notes show, in milliseconds. A half-typed line is no error.
 const REST: u32 = 600;
@@ -59,11 +60,11 @@ fn item(note: &Note, words: Rc<Vec<Word>>, field: &Field) -> Html {
         .map(|mend| (mend.label(), field.on_press(move |text, _| mend.change(text, &words))));
     html! {
         <p class="editor-note">
-            <button type="button" class="quietly" onclick={go}>{ strings::line(line) }</button>
+            { button("quietly", go, strings::line(line)) }
             { ": " }
             { with_code(&note.message) }
             if let Some((label, onclick)) = mend {
-                <button type="button" class="plain" {onclick}>{ with_code(&label) }</button>
+                { button("plain", onclick, with_code(&label)) }
             }
         </p>
     }

@@ -1,5 +1,6 @@
 //! The panel, which has what differs between pages, and the main button.
 
+use crate::view::widgets::button;
 use lockscope_narrate::isolated;
 use lockscope_state::strings;
 use yew::prelude::*;
@@ -93,7 +94,7 @@ impl MainButton {
                     { isolated(label.as_deref().unwrap_or(strings::PLAYING)) }
                 </button>
                 if let Some(onclick) = on_skip.filter(|_| is_playing) {
-                    <button type="button" class="skip" {onclick}>{ strings::SKIP }</button>
+                    { button("skip", onclick, strings::SKIP) }
                 }
             </>
         }

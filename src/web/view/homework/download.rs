@@ -7,6 +7,7 @@ use super::answers::kept_answers;
 use super::signature::{Signature, profiles};
 use crate::browser::drafts::{draft, keep_draft};
 use crate::browser::{self, students};
+use crate::view::widgets::button;
 
 /// The student's file as of now, without its time and profiles.
 pub fn submission(book: &Gradebook) -> Submission {
@@ -78,7 +79,7 @@ pub fn after_download(book: &Gradebook, is_refused: bool, on_change: &Callback<H
             <p role="status">{ words }</p>
             if is_current && students::current().is_some() {
                 <p class="quiet">{ strings::SHARED_COMPUTER }</p>
-                <button type="button" class="plain" {onclick}>{ strings::REMOVE_WORK }</button>
+                { button("plain", onclick, strings::REMOVE_WORK) }
             }
         </>
     }

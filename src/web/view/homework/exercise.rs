@@ -14,6 +14,7 @@ use super::in_task::{ask_who_is_there, is_homework, storage_warning, student_nam
 use crate::browser::dispatch::StateProps;
 use crate::browser::{self, assignment, drafts, site};
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 thread_local! {
     /// The edits of the link that has opened the lesson.
@@ -82,7 +83,7 @@ pub fn ExerciseStatus(StateProps { state, .. }: &StateProps) -> Html {
             }
             <p class="quiet" role="status">{ words }</p>
             if let Kept::LinkedPass = *kept {
-                <p><button type="button" class="plain" {onclick}>{ USE_AS_ANSWER }</button></p>
+                <p>{ button("plain", onclick, USE_AS_ANSWER) }</p>
             }
             <p>{ student_name() }</p>
         </>

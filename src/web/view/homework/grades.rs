@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::browser::grader::Grader;
 use crate::browser::{self, site};
 use crate::view::editor::with_code;
+use crate::view::widgets::button;
 
 /// A warning with more files folds them away.
 const MOST_FILES_SHOWN: usize = 4;
@@ -82,7 +83,7 @@ fn row(grader: &Rc<Grader>, index: usize, row: &Row, gradescope: bool) -> Html {
                 if gradescope {
                     <td>
                         if row.counts && points.is_some() {
-                            <button type="button" class="quietly" {onclick}>{ strings::RESULTS_FILE }</button>
+                            { button("quietly", onclick, strings::RESULTS_FILE) }
                         }
                     </td>
                 }

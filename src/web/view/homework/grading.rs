@@ -14,6 +14,7 @@ use crate::browser::grader::Grader;
 use crate::browser::homework_files::{chosen, use_drops};
 use crate::view::handlers::typed;
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 #[derive(Properties, PartialEq)]
 pub struct GradingProps {
@@ -92,7 +93,7 @@ fn try_again(desk: &Rc<Desk>) -> Html {
         desk.grade();
         browser::focus("homework-title");
     });
-    html! { <button type="button" class="plain" {onclick}>{ TRY_AGAIN }</button> }
+    button("plain", onclick, TRY_AGAIN)
 }
 
 fn results(desk: &Rc<Desk>, grader: &Rc<Grader>) -> Html {
@@ -118,12 +119,12 @@ fn results(desk: &Rc<Desk>, grader: &Rc<Grader>) -> Html {
                     <progress aria-labelledby="grading" value={done.to_string()} max={all.to_string()} />
                     <span>{ strings::graded((done, all)) }</span>
                 } else {
-                    <button type="button" class="primary" onclick={save}>{ strings::DOWNLOAD_CSV }</button>
+                    { button("primary", save, strings::DOWNLOAD_CSV) }
                 }
                 if book.has_gaps() {
                     { try_again(desk) }
                 }
-                <button type="button" class="quietly" onclick={clear}>{ strings::CLEAR }</button>
+                { button("quietly", clear, strings::CLEAR) }
                 <label class="choice">
                     <input type="checkbox" checked={desk.shows_gradescope.get()} {onchange} />
                     { strings::SHOW_GRADESCOPE }

@@ -13,6 +13,7 @@ use crate::browser::students::{self, Student};
 use crate::browser::{self, tab_memory};
 use crate::view::handlers::typed;
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 /// The id of the question about the owner, while it is open.
 pub const QUESTION_ID: &str = "whose-answers";
@@ -153,8 +154,8 @@ fn question(
         <div class="note homework-question" id={QUESTION_ID} tabindex="-1">
             <p role="alert">{ isolated(&words) }</p>
             <p class="homework-ways">
-                <button type="button" class="plain" onclick={on_another}>{ strings::ANOTHER_STUDENT }</button>
-                <button type="button" class="plain" onclick={on_mine}>{ mine }</button>
+                { button("plain", on_another, strings::ANOTHER_STUDENT) }
+                { button("plain", on_mine, mine) }
             </p>
         </div>
     }

@@ -15,6 +15,7 @@ use crate::browser::homework_files::{chosen, use_drops};
 use crate::browser::students::{self, Student};
 use crate::browser::{self, pending};
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 /// The id of the message about the last change.
 pub const TOLD_ID: &str = "homework-told";
@@ -104,7 +105,7 @@ pub fn switch_button(other: &Student, on_change: &Callback<Html>) -> Html {
         true => isolated(&words).into(),
         false => strings::NOT_SWITCHED.into(),
     });
-    html! { <button type="button" class="quietly" {onclick}>{ isolated(&strings::switch_to(&other.label())) }</button> }
+    button("quietly", onclick, isolated(&strings::switch_to(&other.label())))
 }
 
 fn who(on_change: &Callback<Html>) -> Html {
@@ -120,8 +121,8 @@ fn who(on_change: &Callback<Html>) -> Html {
                 <div class="note homework-question" id={WHO_ID} tabindex="-1">
                     <p>{ isolated(&strings::who_is_there(&last.label())) }</p>
                     <p class="homework-ways">
-                        <button type="button" class="plain" onclick={on_same}>{ isolated(&strings::i_am(&last.label())) }</button>
-                        <button type="button" class="plain" onclick={on_another}>{ strings::ANOTHER_STUDENT }</button>
+                        { button("plain", on_same, isolated(&strings::i_am(&last.label()))) }
+                        { button("plain", on_another, strings::ANOTHER_STUDENT) }
                     </p>
                 </div>
             } else if let Some(current) = current {
@@ -133,10 +134,10 @@ fn who(on_change: &Callback<Html>) -> Html {
                         { " " }{ isolated(&strings::not_you(&current.name())) }
                     }
                     { " " }
-                    <button type="button" class="quietly" onclick={on_another}>{ strings::ANOTHER_STUDENT }</button>
+                    { button("quietly", on_another, strings::ANOTHER_STUDENT) }
                 </p>
             } else if students::current().is_some() {
-                <button type="button" class="quietly" onclick={|_| _ = browser::focus(NAME_ID)}>{ strings::NAME_FIRST }</button>
+                { button("quietly", |_| _ = browser::focus(NAME_ID), strings::NAME_FIRST) }
             }
             { for others.iter().map(|other| switch_button(other, on_change)) }
         </>
@@ -166,9 +167,9 @@ fn question(
         <div class="note homework-question" id={QUESTION_ID} tabindex="-1">
             <p role="alert">{ isolated(&words) }</p>
             <p class="homework-ways">
-                <button type="button" class="plain" onclick={answer(Some(student.id()))}>{ strings::COMBINE }</button>
-                <button type="button" class="plain" onclick={answer(None)}>{ strings::KEEP_APART }</button>
-                <button type="button" class="quietly" onclick={cancel}>{ strings::CANCEL }</button>
+                { button("plain", answer(Some(student.id())), strings::COMBINE) }
+                { button("plain", answer(None), strings::KEEP_APART) }
+                { button("quietly", cancel, strings::CANCEL) }
             </p>
         </div>
     }

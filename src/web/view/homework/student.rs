@@ -15,9 +15,10 @@ use crate::browser::assignment::url_within;
 use crate::browser::dispatch::Shared;
 use crate::browser::drafts::{keep_draft, use_drafts};
 use crate::browser::grader::Grader;
-use crate::browser::{self, listen, students};
+use crate::browser::{self, students};
 use crate::view::editor::with_code;
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 #[derive(Properties, PartialEq)]
 pub struct StudentProps {
@@ -71,7 +72,7 @@ fn use_checks(grader: &Shared<Grader>, redraw: &UseForceUpdateHandle) {
         let shown = news.clone();
         heard.news.listen(move || news.force_update());
         let again = move |_| shown.force_update();
-        let listener = browser::window().map(|window| listen(&window, "visibilitychange", again));
+        let listener = browser::listen_to_window("visibilitychange", again);
         move || drop(listener)
     });
     let (grader, redraw) = (grader.0.clone(), redraw.clone());
@@ -114,7 +115,7 @@ fn tasks(grader: &Shared<Grader>, book: &Gradebook) -> Html {
             </p>
             <progress aria-labelledby="solved" value={solved.to_string()} max={all.to_string()} />
             if book.has_gaps() {
-                <p><button type="button" class="plain" onclick={move |_| retried.try_again()}>{ TRY_AGAIN }</button></p>
+                <p>{ button("plain", move |_| retried.try_again(), TRY_AGAIN) }</p>
             }
             <ol class="homework-tasks">
                 for (index, (kept, grade)) in kept.iter().zip(grades).enumerate() {

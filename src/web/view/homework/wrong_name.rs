@@ -12,6 +12,7 @@ use crate::browser::drafts::{draft, keep_draft};
 use crate::browser::grader::Grader;
 use crate::browser::students::{self, Student};
 use crate::browser::{self, tab_memory};
+use crate::view::widgets::button;
 
 /// An answer of the previous student that is in no download.
 #[derive(Clone)]
@@ -118,10 +119,10 @@ fn question(
     on_mine: &Callback<NewAnswer>,
     on_none: Callback<MouseEvent>,
 ) -> Html {
-    let button = |new: NewAnswer| {
+    let claim = |new: NewAnswer| {
         let words = strings::i_wrote(&book.tasks[new.task].title());
         let onclick = on_mine.reform(move |_| new.clone());
-        html! { <button type="button" class="plain" {onclick}>{ isolated(&words) }</button> }
+        button("plain", onclick, isolated(&words))
     };
     html! {
         if !answers.is_empty() {
@@ -129,9 +130,9 @@ fn question(
                 <p>{ isolated(words) }</p>
                 <p class="homework-ways">
                     for new in answers {
-                        { button(new) }
+                        { claim(new) }
                     }
-                    <button type="button" class="quietly" onclick={on_none}>{ strings::NONE_IS_MINE }</button>
+                    { button("quietly", on_none, strings::NONE_IS_MINE) }
                 </p>
             </div>
         }

@@ -15,6 +15,7 @@ use crate::browser::dispatch::Shared;
 use crate::browser::drafts::use_drafts;
 use crate::browser::versioned_draft::VersionedDraft;
 use crate::view::editor::{ProgramEditor, earlier_versions, storage_note};
+use crate::view::widgets::button;
 
 /// All lists but `mistakes` and `words` have one entry for each role.
 pub struct Programs {
@@ -130,6 +131,6 @@ impl Programs {
         let mut texts = self.texts.clone();
         texts[role].clone_from(next);
         let onclick = self.replacing().reform(move |_| texts.clone());
-        html! { <button type="button" class="quietly" {onclick}>{ words }</button> }
+        button("quietly", onclick, words)
     }
 }

@@ -17,6 +17,7 @@ use crate::browser::{self, assignment, drafts, site, tab_memory};
 use crate::view::editor::with_code;
 use crate::view::homework::in_task::{assignment_link, is_homework};
 use crate::view::stage::evidence::executed_lines;
+use crate::view::widgets::button;
 
 /// What the answer is made of.
 pub struct Answer<'a> {
@@ -105,7 +106,7 @@ impl Answer<'_> {
         html! {
             <>
                 { executed_lines(evidence, (!self.is_outdated).then_some(&self.on_choose)) }
-                <button type="button" class="plain to-picture" onclick={watch}>{ WATCH_THIS_RUN }</button>
+                { button("plain to-picture", watch, WATCH_THIS_RUN) }
                 <p class="quiet">{ with_code(&run.data) }</p>
             </>
         }
@@ -143,7 +144,7 @@ impl Answer<'_> {
             <>
                 <p class="problem-ways">
                     if let Some(onclick) = &self.on_adopt {
-                        <button type="button" class="primary" {onclick}>{ USE_AS_ANSWER }</button>
+                        { button("primary", onclick, USE_AS_ANSWER) }
                     } else {
                         { assignment_link(Some("primary")) }
                     }

@@ -15,6 +15,7 @@ use crate::browser::site::url_of;
 use crate::view::editor::with_code;
 use crate::view::homework::in_task::{author, is_homework};
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 /// The URL of the lesson or problem page with this id.
 pub fn page_url(id: &str) -> String {
@@ -37,7 +38,7 @@ pub fn link_notes(
                 <div class="note">
                     <p>{ if is_as_linked { strings::FROM_LINK } else { CHANGED_FROM_LINK } }{ " " }{ NOT_MY_ANSWER_YET }</p>
                     <p class="problem-ways">
-                        <button type="button" class="plain" {onclick}>{ USE_AS_ANSWER }</button>
+                        { button("plain", onclick, USE_AS_ANSWER) }
                         <a href={page_url(&page_id(&problem.id))}>{ strings::OPEN_MY_OWN }</a>
                     </p>
                 </div>
@@ -108,7 +109,7 @@ pub fn Hints(HintsProps { packed }: &HintsProps) -> Html {
             </ol>
             <p class="problem-ways">
                 if count < hints.len() {
-                    <button type="button" class="plain" {onclick}>{ strings::next_hint(count, hints.len()) }</button>
+                    { button("plain", onclick, strings::next_hint(count, hints.len())) }
                 }
                 { lesson_link(packed.lesson.as_ref()) }
             </p>

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::draft::Draft;
 use super::seconds_field::SecondsField;
 use crate::view::editor::with_code;
-use crate::view::widgets::toggle;
+use crate::view::widgets::{button, toggle};
 
 /// All clients, and the buttons that add and remove one.
 pub fn clients(draft: &Draft) -> Html {
@@ -24,7 +24,7 @@ pub fn clients(draft: &Draft) -> Html {
             <p class="quiet">{ with_code(strings::INPUTS) }</p>
             <p class="acts">
                 if count < MOST_CLIENTS {
-                    <button type="button" class="plain" onclick={add}>{ strings::ADD_CLIENT }</button>
+                    { button("plain", add, strings::ADD_CLIENT) }
                 }
                 if count > 1 {
                     <button type="button" class="quietly" onclick={remove}>

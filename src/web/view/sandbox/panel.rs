@@ -17,6 +17,7 @@ use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::frame::opener;
 use crate::view::editor::storage_note;
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 use crate::view::workbench::edits::faults;
 
 /// An example in place of the empty sandbox, unless a link or a draft has something for it.
@@ -83,23 +84,21 @@ fn Controls(page: &StateProps) -> Html {
 
 /// The buttons that fill the editors: from an example, or from questions about an incident.
 fn starters(page: &StateProps, draft: &Draft, examples: &[&'static Example]) -> Html {
-    let button = |title: &str, onclick: Callback<MouseEvent>| {
-        html! {
-            <button type="button" class="plain" {onclick}>{ title }</button>
-        }
-    };
     let last = last_typed().filter(|last| last.program(0) != draft.setup.program(0));
+    let start_from = |example: &'static Example| {
+        draft.running(move |setup, lesson, _: MouseEvent| {
+            forget_incident();
+            *setup = setup.with_example(example, lesson);
+        })
+    };
     html! {
         <p class="acts starters">
             <span class="quiet">{ strings::START_FROM }</span>
             for example in examples.iter().copied() {
-                { button(example.title, draft.running(move |setup, lesson, _| {
-                    forget_incident();
-                    *setup = setup.with_example(example, lesson);
-                })) }
+                { button("plain", start_from(example), example.title) }
             }
             if let Some(last) = last {
-                { button(strings::LAST_TYPED, draft.running(move |setup, _, _| setup.clone_from(&last))) }
+                { button("plain", draft.running(move |setup, _, _| setup.clone_from(&last)), strings::LAST_TYPED) }
             }
             { opener(&page.to, DialogKind::Incident, strings::MY_INCIDENT) }
         </p>

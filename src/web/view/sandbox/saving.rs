@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 #[component]
 pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
@@ -63,9 +64,7 @@ pub fn Saving(StateProps { state, to }: &StateProps) -> Html {
                     <button type="submit" class="plain">{ strings::SAVE }</button>
                 </form>
                 <p>
-                    <button type="button" class="quietly" onclick={download}>
-                        { strings::SAVE_LESSON_FILE }
-                    </button>
+                    { button("quietly", download, strings::SAVE_LESSON_FILE) }
                 </p>
             }
             if !saved.is_empty() {

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::draft::Draft;
 use crate::browser::{keep_focus, reveal};
 use crate::view::editor::ProgramEditor;
+use crate::view::widgets::button;
 
 /// What the editors show beside their texts.
 pub struct Texts {
@@ -96,7 +97,7 @@ fn other_service(draft: &Draft, client: usize, mistakes: &[Mistake]) -> Html {
     html! {
         <p class="note">
             { strings::NEEDS_OTHER_SERVICE }{ " " }
-            <button type="button" class="plain" {onclick}>{ strings::switch_service(&service.title) }</button>
+            { button("plain", onclick, strings::switch_service(&service.title)) }
         </p>
     }
 }
@@ -118,7 +119,7 @@ fn head(draft: &Draft, title: &str) -> Html {
             <div class="client-row text-head">
                 <h2>{ title }</h2>
                 if draft.is_ahead() {
-                    <button type="button" class="quietly" onclick={discard}>{ strings::DISCARD_DRAFT }</button>
+                    { button("quietly", discard, strings::DISCARD_DRAFT) }
                 }
                 <button
                     type="button"

@@ -11,7 +11,7 @@ use super::slides::PrintSlides;
 use crate::browser::{self, pending, site};
 use crate::view::course_frame::stage_frame;
 use crate::view::translation::translatable;
-use crate::view::widgets::close_popover;
+use crate::view::widgets::{button, close_popover};
 
 const SHARE: &str = "share-stage";
 
@@ -112,7 +112,7 @@ impl ShareEntries<'_> {
                 { self.clipboard.status() }
                 <details>
                     <summary>{ share::MORE }</summary>
-                    <button type="button" class="quietly" onclick={save("svg")}>{ strings::SAVE_STAGE_SVG }</button>
+                    { button("quietly", save("svg"), strings::SAVE_STAGE_SVG) }
                     { self.more }
                 </details>
             </div>

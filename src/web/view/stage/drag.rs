@@ -14,6 +14,7 @@ use crate::browser::dispatch::{Dispatcher, Shared, StateProps};
 use crate::browser::svg_nodes::placed_at;
 use crate::browser::{self, pending};
 use crate::view::live_number::step;
+use crate::view::widgets::button;
 use crate::view::workbench::edits::{field, number_id};
 use crate::view::workbench_chunk::OpenNumber;
 
@@ -94,7 +95,7 @@ fn handle_field(state: &State, to: &Dispatcher, handle: &DragHandle, open: &Open
             {onkeydown}
         >
             { field(state, to, handle.number, word, HANDLE_FIELD.into()) }
-            <button type="button" class="quietly" {onclick}>{ strings::CLOSE }</button>
+            { button("quietly", onclick, strings::CLOSE) }
         </div>
     }
 }

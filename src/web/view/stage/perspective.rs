@@ -10,6 +10,7 @@ use super::selection::{on_select, place, selects};
 use crate::browser::diagram_scroll::{FIRST_HEIGHT, in_sight};
 use crate::browser::dispatch::{Dispatcher, Shared};
 use crate::browser::svg_nodes::{drawn, node, nodes};
+use crate::view::widgets::button;
 
 /// The button that enters or leaves a node's perspective.
 pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html {
@@ -18,7 +19,7 @@ pub fn perspective_button(state: &State, to: &Dispatcher, node: ProcId) -> Html 
         None => (Some(node), strings::see_as(&state.show().run.names().node(node).label)),
     };
     let onclick = on_select(to, SelectAction::Perspective(next));
-    html! { <button type="button" class="plain" {onclick}>{ words }</button> }
+    button("plain", onclick, words)
 }
 
 /// The card that replaces the story in a node's perspective.

@@ -12,7 +12,7 @@ use crate::browser;
 use crate::browser::dispatch::StateProps;
 use crate::view::terms::with_terms;
 use crate::view::translation::translatable;
-use crate::view::widgets::Choice;
+use crate::view::widgets::{Choice, button};
 
 const BELOW_POINTER: i32 = 16;
 
@@ -104,7 +104,7 @@ pub fn RowMenu(RowMenuProps { page, row, on_close }: &RowMenuProps) -> Html {
                     if moment != state.head().at {
                         <button type="button" class="quietly" autofocus={first.is_none()} onclick={go_there}>{ strings::GO_THERE }</button>
                     }
-                    <button type="button" class="quietly" onclick={choose(None)}>{ strings::CLOSE }</button>
+                    { button("quietly", choose(None), strings::CLOSE) }
                 </footer>
             </div>
         </dialog>

@@ -16,7 +16,7 @@ use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::view::evidence::badges;
 use crate::view::handlers::on_click_then;
-use crate::view::widgets::icon;
+use crate::view::widgets::{button, icon};
 
 /// The hit tolerance around a mark, in pixels.
 const REACH: i32 = 14;
@@ -114,12 +114,8 @@ pub fn chosen(StateProps { state, to }: &StateProps) -> Html {
             </p>
             <div class="acts">
                 if let Some(id) = message {
-                    <button type="button" class="plain" onclick={hold(state, to, id)}>
-                        { strings::DELAY_MESSAGE }
-                    </button>
-                    <button type="button" class="plain" onclick={act_and_keep_focus(to, Action::Hand(Act::Lose(id), state.head().at))}>
-                        { strings::LOSE_MESSAGE }
-                    </button>
+                    { button("plain", hold(state, to, id), strings::DELAY_MESSAGE) }
+                    { button("plain", act_and_keep_focus(to, Action::Hand(Act::Lose(id), state.head().at)), strings::LOSE_MESSAGE) }
                 }
                 if !in_perspective {
                     <button
@@ -131,14 +127,10 @@ pub fn chosen(StateProps { state, to }: &StateProps) -> Html {
                         { strings::ASK_WHY }
                     </button>
                     if state.head().event != Some(event) {
-                        <button type="button" class="plain" onclick={go}>
-                            { strings::GO_THERE }
-                        </button>
+                        { button("plain", go, strings::GO_THERE) }
                     }
                 }
-                <button type="button" class="plain" onclick={on_select(to, SelectAction::Clear)}>
-                    { strings::CLEAR }
-                </button>
+                { button("plain", on_select(to, SelectAction::Clear), strings::CLEAR) }
             </div>
         </section>
     }

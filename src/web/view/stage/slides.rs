@@ -5,8 +5,9 @@ use lockscope_state::strings;
 use yew::prelude::*;
 
 use crate::browser::svg_nodes::node;
-use crate::browser::{self, listen, pending};
+use crate::browser::{self, pending};
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 #[derive(PartialEq, Properties)]
 pub struct SlidesProps {
@@ -20,9 +21,8 @@ pub fn PrintSlides(props: &SlidesProps) -> Html {
     let (begin, end) = (printing.setter(), printing.setter());
     use_effect_with(printing.as_ref().map(|printing| printing.host.clone()), move |host| {
         let is_printing = host.is_some();
-        let listener = browser::window()
-            .filter(|_| is_printing)
-            .map(|window| listen(&window, "afterprint", move |_| end.set(None)));
+        let listener =
+            is_printing.then(|| browser::listen_to_window("afterprint", move |_| end.set(None)));
         // Printing blocks, and must not begin within a render.
         let (start, host) =
             (is_printing.then(|| pending::after("print", 0, browser::print)), host.clone());
@@ -34,7 +34,7 @@ pub fn PrintSlides(props: &SlidesProps) -> Html {
     let onclick = move |_| begin.set(Printing::of(&slides.emit(())));
     translatable(html! {
         <>
-            <button type="button" class="quietly" {onclick}>{ strings::frame::PRINT_SLIDES }</button>
+            { button("quietly", onclick, strings::frame::PRINT_SLIDES) }
             if let Some(Printing { pages, host }) = &*printing {
                 { create_portal(pages.clone(), host.clone()) }
             }

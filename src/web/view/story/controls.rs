@@ -18,7 +18,7 @@ use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::frame;
 use crate::view::handlers::on_click_then;
-use crate::view::widgets::toggle;
+use crate::view::widgets::{button, toggle};
 
 /// Lets a button that leads out of the last lesson lead to the page that follows it, or else to the course.
 pub fn with_tool(button: MainButton) -> MainButton {
@@ -87,9 +87,7 @@ pub fn focus_task() {
 pub fn previous_button(StateProps { state, to }: &StateProps) -> Html {
     html! {
         if state.can_go_back() && Challenge::of(state).is_none() {
-            <button type="button" class="quietly previous" onclick={on_click(to, Action::Story(StoryAction::Back))}>
-                { strings::frame::PREVIOUS }
-            </button>
+            { button("quietly previous", on_click(to, Action::Story(StoryAction::Back)), strings::frame::PREVIOUS) }
         }
     }
 }
@@ -103,9 +101,7 @@ pub fn story_controls(props: &StateProps, has_previous: bool) -> Html {
             }
             <>
                 if props.state.offers_exercise() && !props.state.workbench.is_open() {
-                    <button type="button" class="plain to-exercise" onclick={open_task(Level::Help, props)}>
-                        { strings::frame::TRY_EXERCISE }
-                    </button>
+                    { button("plain to-exercise", open_task(Level::Help, props), strings::frame::TRY_EXERCISE) }
                 }
             </>
             { main_button(props) }

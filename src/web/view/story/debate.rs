@@ -14,6 +14,7 @@ use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::frame::Dialog;
+use crate::view::widgets::button;
 
 /// The slide of a point.
 pub fn point(index: usize, props: &StateProps) -> Html {
@@ -92,11 +93,7 @@ fn linked(props: &StateProps, words: &'static str, points: &[(usize, &DebatePoin
     }
     let each = points.iter().map(|(index, point)| {
         let onclick = on_click(&props.to, Action::Debate(DebateAction::Point(*index, 0)));
-        html! {
-            <button type="button" class="link" {onclick}>
-                { isolated(&strings::point_name(&point.id, &point.title)) }
-            </button>
-        }
+        button("link", onclick, isolated(&strings::point_name(&point.id, &point.title)))
     });
     html! { <p class="linked">{ words }{ for each }</p> }
 }

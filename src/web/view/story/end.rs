@@ -16,7 +16,7 @@ use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::browser::{site, tab_memory};
 use crate::view::dialogs::adversary::break_button;
-use crate::view::widgets::{TICK_ICON, icon, reveal_opened};
+use crate::view::widgets::{TICK_ICON, button, icon, reveal_opened};
 
 /// The folded answer to the interview question.
 pub const MODEL_ANSWER_ID: &str = "model-answer";
@@ -103,7 +103,7 @@ fn go_deeper(heading: Option<&str>, props: &StateProps) -> Html {
         let title = deeper_title(state, content)?;
         Some(html! {
             <li>
-                <button type="button" class="link" onclick={open(content)}>{ isolated(&title) }</button>
+                { button("link", open(content), isolated(&title)) }
                 <p class="quiet">{ isolated(&first_sentence(state, content)) }</p>
             </li>
         })
@@ -127,7 +127,7 @@ fn go_deeper(heading: Option<&str>, props: &StateProps) -> Html {
                 { sources(&lesson.evidence) }
                 <p class="acts">
                     { break_button(props) }
-                    <button type="button" class="plain" onclick={open(script.slides[0].content)}>{ strings::START_OVER }</button>
+                    { button("plain", open(script.slides[0].content), strings::START_OVER) }
                     // The class view has no *Share* beside its transport.
                     if in_class { { share_button("plain", props) } }
                 </p>

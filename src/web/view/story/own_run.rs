@@ -16,6 +16,7 @@ use crate::browser::svg_nodes::node;
 use crate::view::dialogs::adversary::{break_button, has_watched};
 use crate::view::live_number::live_number;
 use crate::view::stage::verdict::tone_class;
+use crate::view::widgets::button;
 
 /// The workbench lists all edits. Here the latest are enough.
 const LISTED: usize = 3;
@@ -73,9 +74,7 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
         let at = narrate::moment(Micros(state.show().time(remark.event).0 / 10_000 * 10_000));
         if remark.has_time { String::new() } else { format!("{at}: ") }
     };
-    let link = |words: &'static str, action| {
-        html! { <button type="button" class="quietly" onclick={on_click(to, action)}>{ words }</button> }
-    };
+    let link = |words: &'static str, action| button("quietly", on_click(to, action), words);
     let resume = Action::Story(StoryAction::Resume);
     let leads_back = state.main_button().effect == MainEffect::Do(resume.clone());
     html! {
@@ -87,9 +86,7 @@ fn told(props: &StateProps, remarks: &[Remark]) -> Html {
                 <p class="prose own-hint">
                     { isolated(&hint) }{ " " }
                     if let Some(fix) = state.suggested_fix() {
-                        <button type="button" class="link" onclick={on_click(to, Action::Edit(EditAction::Defend(fix)))}>
-                            { strings::frame::SWITCH_IT_ON }
-                        </button>
+                        { button("link", on_click(to, Action::Edit(EditAction::Defend(fix))), strings::frame::SWITCH_IT_ON) }
                     }
                 </p>
             }

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::view::dialogs::frame::select_on_focus;
+use crate::view::widgets::button;
 
 /// The id of a field. The fields of the first vote come first, from the top.
 pub fn field_id(position: usize) -> String {
@@ -23,7 +24,7 @@ pub fn legend(question: usize, decided: bool, props: &StateProps) -> Html {
     html! {
         <p class="rounds">
             if decided {
-                <button type="button" class="quietly" onclick={again}>{ strings::ASK_AGAIN }</button>
+                { button("quietly", again, strings::ASK_AGAIN) }
             } else {
                 <span>{ strings::hands_counted([0, 1].map(|round| total(hands, round))) }</span>
             }

@@ -21,6 +21,7 @@ use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::terms::with_terms;
 use crate::view::timing_chunk::shortest_pause_button;
+use crate::view::widgets::button;
 use crate::view::workbench_chunk;
 
 /// The region of the words.
@@ -124,13 +125,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
                 <p class="feedback">
                     { strings::QUESTION_SKIPPED }
                     { " " }
-                    <button
-                        type="button"
-                        class="link"
-                        onclick={on_click(&props.to, Action::Story(StoryAction::Open(question)))}
-                    >
-                        { strings::ASK_UNCHANGED }
-                    </button>
+                    { button("link", on_click(&props.to, Action::Story(StoryAction::Open(question))), strings::ASK_UNCHANGED) }
                 </p>
             }
             if has_goal {
@@ -138,13 +133,7 @@ fn story_part(beat: &Beat, props: &StateProps) -> Html {
             }
             if linked.is_some() {
                 <p>
-                    <button
-                        type="button"
-                        class="plain"
-                        onclick={on_click(&props.to, Action::Story(StoryAction::Resume))}
-                    >
-                        { strings::RESUME_STORY }
-                    </button>
+                    { button("plain", on_click(&props.to, Action::Story(StoryAction::Resume)), strings::RESUME_STORY) }
                 </p>
             }
         </>
@@ -179,9 +168,7 @@ fn goal(StateProps { state, to }: &StateProps) -> Html {
                     { isolated(&words) }
                     if !is_met && !has_number && places.is_empty() {
                         { " " }
-                        <button type="button" class="link" onclick={on_click(to, Action::Story(StoryAction::Resume))}>
-                            { strings::TRY_AGAIN }
-                        </button>
+                        { button("link", on_click(to, Action::Story(StoryAction::Resume)), strings::TRY_AGAIN) }
                     }
                 </p>
             }

@@ -23,7 +23,7 @@ use crate::browser::worker_pool::Workload;
 use crate::browser::{self, use_box};
 use crate::view::handlers::typed;
 use crate::view::translation::translatable;
-use crate::view::widgets::tone;
+use crate::view::widgets::{button, tone};
 
 /// The least size of a chart in its own pixels. Below it, the charts scroll.
 const LEAST: (i32, i32) = (340, 118);
@@ -204,9 +204,7 @@ fn progress_line(progress: &Rc<SweepProgress>, results: &Results) -> Html {
                     max={results.points.len().to_string()}
                     value={results.measured().to_string()}
                 />
-                <button type="button" class="quietly" {onclick}>
-                    { if is_running { strings::SWEEP_STOP } else { strings::SWEEP_GO_ON } }
-                </button>
+                { button("quietly", onclick, if is_running { strings::SWEEP_STOP } else { strings::SWEEP_GO_ON }) }
             }
         </p>
     }
@@ -222,7 +220,7 @@ fn ways_on(page: &StateProps, open: &Shared<OpenSweep>, results: &Results) -> Ht
         let onclick = Callback::from(move |_: MouseEvent| {
             browser::save(&name, kind, &text(&open.progress.results.borrow()));
         });
-        html! { <button type="button" class="quietly sweep-export" {onclick}>{ words }</button> }
+        button("quietly sweep-export", onclick, words)
     };
     let (page_now, shown) = (page.clone(), open.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -232,7 +230,7 @@ fn ways_on(page: &StateProps, open: &Shared<OpenSweep>, results: &Results) -> Ht
     html! {
         <>
             if !results.axis.varies_clients() {
-                <button type="button" class="quietly" {onclick}>{ strings::SWEEP_WORST_RUN }</button>
+                { button("quietly", onclick, strings::SWEEP_WORST_RUN) }
             }
             { save(strings::SWEEP_CSV, "csv", "text/csv", narrate::sweep_csv) }
             { save(strings::SWEEP_JSON, "json", "application/json", narrate::sweep_json) }

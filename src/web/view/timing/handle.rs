@@ -17,6 +17,7 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::{Dispatcher, StateProps};
 use crate::browser::svg_nodes::node;
+use crate::view::widgets::button;
 
 /// Dragging one of these elements moves the handle by the distance that the pointer moves.
 const GRIPS: &str = ".figure-handle, .timing-pause, .timing-flight";
@@ -118,9 +119,7 @@ impl Handle {
                 <p class="figure-question">
                     <span>{ isolated(&question) }</span>
                     if let Some((kind, shortest)) = lengths.shortest().filter(|_| !is_covered) {
-                        <button type="button" class="quietly" onclick={move |_| jump.jump_to(shortest)}>
-                            { strings::shortest(noun, kind == OutcomeKind::Harm, shortest) }
-                        </button>
+                        { button("quietly", move |_| jump.jump_to(shortest), strings::shortest(noun, kind == OutcomeKind::Harm, shortest)) }
                     }
                 </p>
                 <div class="figure-bands">{ node(&lengths.band(uncovered, width)) }</div>

@@ -27,6 +27,7 @@ use super::timing_chunk::{TimingChunk, TimingProps, open_timing};
 use super::translation::translatable;
 use crate::browser::dispatch::StateProps;
 use crate::browser::svg_nodes::node;
+use crate::view::widgets::button;
 
 /// The build moves all code that is reachable only from here into a separate file.
 pub static TIMING_CHUNK: TimingChunk =
@@ -95,11 +96,7 @@ fn change_button(page: &StateProps, fault: Option<(&Lengths, &TimedFault)>) -> H
         return Html::default();
     };
     let onclick = open_timing(&page.to, TimingChange::ShowEdit(fault.edit));
-    html! {
-        <button type="button" class="quietly timing-change" {onclick}>
-            { strings::change_length(lengths.noun()) }
-        </button>
-    }
+    button("quietly timing-change", onclick, strings::change_length(lengths.noun()))
 }
 
 fn has_many_lanes(state: &State) -> bool {

@@ -14,12 +14,12 @@ use yew::prelude::*;
 
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::site::url_of;
-use crate::browser::{self, listen, storage};
+use crate::browser::{self, storage};
 use crate::view::handlers::on_click_then;
 use crate::view::open_file::OpenFile;
 use crate::view::storage_warning::save_button;
 use crate::view::translation::translatable;
-use crate::view::widgets::tone;
+use crate::view::widgets::{button, tone};
 
 /// How many of the latest branches are shown.
 const LATEST: usize = 6;
@@ -56,7 +56,7 @@ fn use_other_editions(key: String) -> (Rc<Vec<EditionBranch>>, Callback<()>) {
     let refresh = Callback::from(move |()| setter.set(read()));
     let hear = refresh.clone();
     use_effect_with((), move |()| {
-        let listener = browser::window().map(|w| listen(&w, "storage", move |_| hear.emit(())));
+        let listener = browser::listen_to_window("storage", move |_| hear.emit(()));
         move || drop(listener)
     });
     ((*branches).clone(), refresh)
@@ -92,7 +92,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
             skipped.set(to);
             browser::focus("branches-title");
         });
-        html! { <button type="button" class="quietly" {onclick}>{ word }</button> }
+        button("quietly", onclick, word)
     };
     translatable(html! {
         <section class="panel branches" aria-label={strings::BRANCHES}>
@@ -126,7 +126,7 @@ fn deleted(props: &StateProps) -> Html {
         <p class="quiet">
             { isolated(&strings::deleted(&props.state.name_of(branch))) }
             { " " }
-            <button type="button" class="quietly" {onclick}>{ strings::UNDO }</button>
+            { button("quietly", onclick, strings::UNDO) }
         </p>
     }
 }
@@ -267,7 +267,7 @@ fn files(props: &StateProps, on_import: Callback<()>) -> Html {
             <OpenFile page={props} {on_import} />
             <p class="quiet">{ strings::WORK_STAYS }</p>
             if answered {
-                <button type="button" class="quietly" onclick={forget}>{ strings::FORGET }</button>
+                { button("quietly", forget, strings::FORGET) }
             }
         </div>
     }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::{self, pending};
 use crate::view::handlers::on_click_then;
+use crate::view::widgets::button;
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
@@ -48,7 +49,7 @@ pub fn label(props: &StateProps) -> Html {
     let all = pin.attacks.len();
     let attacks =
         (0..all).map(|i| attack(props, i, trial.and_then(|t| t.outcomes.get(i).copied())));
-    let button = match trial {
+    let pin_words = match trial {
         None => strings::pin_it(&pin.label),
         Some(_) => strings::PIN_AGAIN.into(),
     };
@@ -66,7 +67,7 @@ pub fn label(props: &StateProps) -> Html {
             </p>
             <p>{ strings::design(&on) }</p>
             <p>
-                <button type="button" class="plain" {onclick}>{ button }</button>
+                { button("plain", onclick, pin_words) }
             </p>
             if let Some(trial) = trial {
                 { progress(state, trial.outcomes.len(), all) }

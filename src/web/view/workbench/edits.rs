@@ -16,6 +16,7 @@ use crate::view::handlers::on_click_then;
 use crate::view::homework::in_task::is_homework;
 use crate::view::live_number::{STEP, number_field};
 use crate::view::timing_chunk::{open_timing, shortest_pause_button};
+use crate::view::widgets::button;
 
 /// Lists the run's faults, with controls to add, change and remove them. Fixes and the TTL have
 /// controls of their own, which would move if they also joined this list.
@@ -86,13 +87,7 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
                         { time(*number) }
                     }
                     if sought {
-                        <button
-                            type="button"
-                            class="quietly seek"
-                            onclick={search}
-                        >
-                            { strings::FIND }
-                        </button>
+                        { button("quietly seek", search, strings::FIND) }
                     }
                 </div>
             }

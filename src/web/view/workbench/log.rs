@@ -12,7 +12,7 @@ use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::browser::{self, pending};
 use crate::view::evidence::behind;
 use crate::view::stage::selection::on_select;
-use crate::view::widgets::Choice;
+use crate::view::widgets::{Choice, button};
 
 /// The number of log entries per page.
 const PAGE: usize = 100;
@@ -85,7 +85,7 @@ pub fn Log(props: &StateProps) -> Html {
     let turn = |to: usize, word: &'static str| {
         let setter = back.setter();
         let onclick = Callback::from(move |_: MouseEvent| setter.set(to));
-        html! { <button type="button" class="quietly" {onclick}>{ word }</button> }
+        button("quietly", onclick, word)
     };
     let now = match state.head().event {
         Some(_) => state.show().summary(state.head()),
@@ -247,13 +247,7 @@ fn Entry(props: &EntryProps) -> Html {
                 <span>{ isolated(&narrate::sentence_then(&props.run, EventId(event))) }</span>
             </button>
             if props.lit {
-                <button
-                    type="button"
-                    class="plain ask"
-                    onclick={on_select(&props.to, SelectAction::Why(Some(event)))}
-                >
-                    { strings::ASK_WHY }
-                </button>
+                { button("plain ask", on_select(&props.to, SelectAction::Why(Some(event))), strings::ASK_WHY) }
                 { behind(&props.run, EventId(event)) }
             }
         </li>

@@ -7,7 +7,7 @@ use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::view::widgets::Choice;
+use crate::view::widgets::{Choice, button};
 
 const SIZES: [StepSize; 3] = [StepSize::Event, StepSize::Decision, StepSize::Beat];
 
@@ -36,7 +36,7 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
             <p class="event-number">{ position }</p>
             <p class="acts">
                 <button type="button" class="plain" aria-haspopup="dialog" onclick={go}>{ strings::GO_TO_STEP }</button>
-                <button type="button" class="plain" onclick={on_click(to, Action::Playback(PlaybackAction::Start))}>{ strings::REWIND }</button>
+                { button("plain", on_click(to, Action::Playback(PlaybackAction::Start)), strings::REWIND) }
             </p>
         </details>
     }

@@ -15,7 +15,7 @@ use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::view::stage::perspective::perspective_button;
 use crate::view::stage::selection::on_select;
-use crate::view::widgets::Choice;
+use crate::view::widgets::{Choice, button};
 
 /// With more clients than this, a dropdown replaces the buttons above the program.
 const BUTTONS: usize = 4;
@@ -64,13 +64,7 @@ pub fn Program(props: &StateProps) -> Html {
                     { isolated(doing.map_or(otherwise, |d| &d.1)) }
                 </p>
                 if stuck {
-                    <button
-                        type="button"
-                        class="plain"
-                        onclick={on_select(&props.to, SelectAction::WhyNode(client))}
-                    >
-                        { strings::WHY_NOT }
-                    </button>
+                    { button("plain", on_select(&props.to, SelectAction::WhyNode(client)), strings::WHY_NOT) }
                 }
                 { perspective_button(state, &props.to, client) }
             </div>

@@ -15,6 +15,7 @@ use crate::browser::svg_nodes::node;
 use crate::view::evidence::rule;
 use crate::view::handlers::on_copy;
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 #[derive(Properties, PartialEq)]
 pub struct ReferenceProps {
@@ -46,7 +47,7 @@ fn machines(lesson: &Lesson, to: &Dispatcher) -> Html {
                 <h3>{ isolated(&machine.title) }</h3>
                 <p>{ isolated(&machine.needs) }</p>
                 { node(&shell_lines(machine)) }
-                <button type="button" class="plain" {onclick}>{ strings::COPY_COMMANDS }</button>
+                { button("plain", onclick, strings::COPY_COMMANDS) }
             </>
         }
     };

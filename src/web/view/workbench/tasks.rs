@@ -14,11 +14,12 @@ use yew::prelude::*;
 use super::fixes::{has_switches, switches};
 use crate::browser::dispatch::{StateProps, on_click};
 use crate::browser::{self, has_layout};
+use crate::view::handlers::on_click_then;
 use crate::view::homework::exercise::{ExerciseStatus, is_linked_run};
 use crate::view::homework::in_task::{assignment_link, author, is_homework};
 use crate::view::story::challenge::Challenge;
 use crate::view::story::controls::{focus_task, to_next_lesson};
-use crate::view::widgets::{TICK_ICON, icon, reveal_opened};
+use crate::view::widgets::{TICK_ICON, button, icon, reveal_opened};
 
 /// The words of a task: its goal, what is still missing, the means besides the cluster, and help.
 pub fn task(props: &StateProps) -> Html {
@@ -122,9 +123,7 @@ fn means(props: &StateProps) -> Html {
                 <button type="button" class={look} aria-haspopup="dialog" onclick={on_click(to, add)}>
                     { strings::CHANGE_THE_RUN }
                 </button>
-                <button type="button" class="plain" onclick={on_click(to, Action::Task(TaskAction::Restart))}>
-                    { strings::START_TASK_AGAIN }
-                </button>
+                { button("plain", on_click(to, Action::Task(TaskAction::Restart)), strings::START_TASK_AGAIN) }
                 <button
                     type="button"
                     class="plain"
@@ -188,16 +187,9 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
     }
     let state = &props.state;
     // Both buttons disappear when pressed, so each passes the focus on.
-    let to = props.to.clone();
-    let solve = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Task(TaskAction::Solve));
-        focus_task();
-    });
-    let to = props.to.clone();
-    let leave = Callback::from(move |_: MouseEvent| {
-        to.dispatch(Action::Story(StoryAction::Resume));
-        browser::focus_soon("main");
-    });
+    let solve = on_click_then(&props.to, Action::Task(TaskAction::Solve), focus_task);
+    let resume = Action::Story(StoryAction::Resume);
+    let leave = on_click_then(&props.to, resume, || browser::focus_soon("main"));
     let open = !state.at_goal();
     let follows_summary = open && state.slide().content == Content::End;
     let main = state.main_button().effect;
@@ -208,18 +200,12 @@ fn guidance(props: &StateProps, task: &LessonTask) -> Html {
             { hint(state, task) }
             <p class="pair">
                 if open && !state.shows_solution() && !main_solves && !task.hides_solution {
-                    <button type="button" class="quietly" onclick={solve}>
-                        { strings::SHOW_SOLUTION }
-                    </button>
+                    { button("quietly", solve, strings::SHOW_SOLUTION) }
                 }
                 if follows_summary {
-                    <button type="button" class="quietly" onclick={to_next_lesson(state)}>
-                        { strings::SKIP_EXERCISE }
-                    </button>
+                    { button("quietly", to_next_lesson(state), strings::SKIP_EXERCISE) }
                 } else if !main_leaves {
-                    <button type="button" class="quietly" onclick={leave}>
-                        { if Challenge::of(state).is_some() { strings::frame::OPEN_LESSON } else { strings::LEAVE_TASK } }
-                    </button>
+                    { button("quietly", leave, if Challenge::of(state).is_some() { strings::frame::OPEN_LESSON } else { strings::LEAVE_TASK }) }
                 }
             </p>
         </>

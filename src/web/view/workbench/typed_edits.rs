@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::dispatch::StateProps;
 use crate::view::translation::translatable;
+use crate::view::widgets::button;
 
 /// Drawn seeds stay below this, so that they are easy to read and to type.
 const SEEDS: u64 = 100_000;
@@ -105,9 +106,7 @@ fn seed(StateProps { state, to }: &StateProps) -> Html {
                 { strings::DRAW_SEED }
             </button>
             if now != own {
-                <button type="button" class="quietly" onclick={set.reform(move |_: MouseEvent| own)}>
-                    { strings::LESSON_SEED }
-                </button>
+                { button("quietly", set.reform(move |_: MouseEvent| own), strings::LESSON_SEED) }
             }
         </p>
     }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::dispatch::{Dispatcher, on_click};
 use crate::view::handlers::on_click_then;
+use crate::view::widgets::button;
 
 /// The answer to “why?”, shown in place of the log.
 pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
@@ -70,7 +71,7 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
         <div class="entries why" id="why">
             <div class="panel-head">
                 <h3>{ strings::WHY_TITLE }</h3>
-                <button type="button" class="quietly" onclick={close}>{ strings::CLOSE }</button>
+                { button("quietly", close, strings::CLOSE) }
             </div>
             { body }
         </div>
@@ -81,7 +82,7 @@ pub fn answer(state: &State, to: &Dispatcher, asked: &Explanation) -> Html {
 fn missing(missing: &Missing, to: &Dispatcher) -> Html {
     let way = |event: Option<EventId>, word: &'static str| {
         let onclick = on_click(to, Action::Select(SelectAction::Event(event?.0)));
-        Some(html! { <button type="button" class="plain" {onclick}>{ word }</button> })
+        Some(button("plain", onclick, word))
     };
     html! {
         <div class="missing">
