@@ -7,14 +7,14 @@ use lockscope_core::systems::{Body, NumberFormat};
 
 /// Formats a token for display.
 pub fn figure(names: &Names, token: Token) -> String {
-    // With `fence`, a program can send a small number of its own, which `(0,1)` would show as a zxid.
-    if names.fences && i32::try_from(token.0).is_ok() {
+    // A program or an edit can send a small number of its own, which `(0,1)` would show as a zxid.
+    if names.mixes_tokens && i32::try_from(token.0).is_ok() {
         return token.0.to_string();
     }
     match names.wording.token_format {
         // A token is easier to compare as one number. The epoch matters only once it has changed,
-        // or beside a program's own numbers. An ensemble's first epoch is 1, and a single server's is 0.
-        NumberFormat::Pair if !names.fences && (0..=1).contains(&(token.0 >> 32)) => {
+        // or beside such numbers. An ensemble's first epoch is 1, and a single server's is 0.
+        NumberFormat::Pair if !names.mixes_tokens && (0..=1).contains(&(token.0 >> 32)) => {
             (token.0 & i64::from(u32::MAX)).to_string()
         }
         format => written(format, token.0),

@@ -138,13 +138,14 @@ impl<'r> Narrator<'r> {
         }
     }
 
-    /// A grant's token as of an event. The token may be issued after the grant, and a program that
-    /// sets its own key may change it.
+    /// A grant's token as of an event. The token may be issued after the grant. A re-entry or a
+    /// program that sets its own key may change it.
     pub fn token_at(&self, grant: Grant, id: EventId) -> Option<Token> {
         let &Testimony::Grant { token: first, client, .. } = self.granted(grant)? else {
             return None;
         };
-        if first.is_some() && self.run.names().single_try(client).is_none() {
+        let last = self.interval(IntervalKind::Truth, grant).map_or(first, |truth| truth.token);
+        if first.is_some() && first == last && self.run.names().single_try(client).is_none() {
             return first;
         }
         let mut since = self.events_to(id).take(id.0.saturating_sub(grant.0.0) as usize);

@@ -13,7 +13,7 @@ use super::articles::sentence_case;
 use super::format::{carried, reading, span};
 use super::inspector::{NodeReport, last_of};
 use super::narrator::Narrator;
-use super::sentence::{fill, request};
+use super::sentence::{checks, fill, request};
 
 /// The sentence for an event that a node has seen, without the time.
 pub fn seen_sentence(run: &Run, node: ProcId, seen: &Observation) -> String {
@@ -117,10 +117,10 @@ impl Narrator<'_> {
             Testimony::Doubt(lock, BeliefEnd::Refused | BeliefEnd::Ignored) => {
                 format!("{me} concludes that it no longer holds {}.", self.lock(*lock))
             }
-            Testimony::Check(lock, holds) => {
+            Testimony::Check(lock, holds, deadline) => {
                 let (lock, not) =
                     (self.lock(*lock), if *holds { "still holds" } else { "does not hold" });
-                format!("{me} checks its clock and concludes that it {not} {lock}.")
+                format!("{me} {} and concludes that it {not} {lock}.", checks(*deadline))
             }
             // These sentences use only the server's own records.
             Testimony::Refuse(.., Reason::Warning(_)) => self.testimony(id, node, note),
@@ -206,7 +206,7 @@ impl Narrator<'_> {
             }
             Testimony::Doubt(_, BeliefEnd::Deadline) => "deadline passed".into(),
             Testimony::Doubt(_, BeliefEnd::GivenUp) => "abandons the lock".into(),
-            Testimony::Check(_, holds) => {
+            Testimony::Check(_, holds, _) => {
                 format!("checks: {}", if *holds { "still mine" } else { "not mine" })
             }
             Testimony::Answer(_, Ask::Acquire, Outcome::Refused) => {

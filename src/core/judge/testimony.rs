@@ -21,7 +21,7 @@ use super::terms::{
     SessionState, TruthEnd, Weight, Write,
 };
 use super::work::Subject;
-use crate::sim::{EventId, Micros, MsgId, Outcome, ProcId};
+use crate::sim::{EventId, Local, Micros, MsgId, Outcome, ProcId};
 
 /// A statement to the judge. The event that carries it supplies the time and the node.
 #[derive(Clone, PartialEq, Debug)]
@@ -92,8 +92,9 @@ pub enum Testimony {
     Believe(LockId, Grant, Mode),
     /// A client's belief ends.
     Doubt(LockId, BeliefEnd),
-    /// A client checks by its own clock whether it still holds the lock, with this result.
-    Check(LockId, bool),
+    /// A client checks by its own clock whether it still holds the lock, with this result and its
+    /// deadline, if it has one.
+    Check(LockId, bool, Option<Local>),
     /// A section begins.
     Begin(Section),
     /// A section names its job. Without a subject of its own, the job takes the task's message or
@@ -254,7 +255,7 @@ impl Testimony {
             | Testimony::Answer(lock, ..)
             | Testimony::Believe(lock, ..)
             | Testimony::Doubt(lock, _)
-            | Testimony::Check(lock, _)
+            | Testimony::Check(lock, ..)
             | Testimony::Keep { lock, .. }
             | Testimony::Moves(lock, _)
             | Testimony::Decline(lock, ..)
@@ -302,7 +303,7 @@ impl Testimony {
             Testimony::Write(_, write) | Testimony::Accept(_, write, ..) => Some(write.value),
             Testimony::Reject(_, write, _) => write.map(|w| w.0.value),
             Testimony::Serve(_, _, value) => Some(*value),
-            Testimony::Check(_, holds) => Some(i64::from(*holds)),
+            Testimony::Check(_, holds, _) => Some(i64::from(*holds)),
             Testimony::Count(.., left) => Some(left.map_or(0, |left| left.0 as i64)),
             _ => None,
         }
@@ -410,7 +411,7 @@ impl Testimony {
             Testimony::Told(section, o, _) => [i64::from(section.number), outcome(*o), 0],
             Testimony::Ask { ask, first, .. } => [*ask as i64, i64::from(*first), 0],
             Testimony::Session(state) => [*state as i64, 0, 0],
-            Testimony::Check(_, holds) => [i64::from(*holds), 0, 0],
+            Testimony::Check(_, holds, _) => [i64::from(*holds), 0, 0],
             Testimony::Doubt(_, why) => [*why as i64, 0, 0],
             Testimony::Close(section, why) => [i64::from(section.number), *why as i64, 0],
             Testimony::Begin(section) => [i64::from(section.number), 0, 0],

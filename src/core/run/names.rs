@@ -69,6 +69,8 @@ pub struct Names {
     pub locals: Vec<Vec<String>>,
     /// Whether any program has `fence`.
     pub fences: bool,
+    /// Whether plain numbers can serve as tokens beside the system's own.
+    pub mixes_tokens: bool,
     /// See [`Names::single_try`].
     pub single_tries: Vec<Option<&'static str>>,
     /// The system's words.

@@ -344,7 +344,7 @@ fn incidents(facts: &RunFacts) -> Vec<Incident> {
             {
                 (event.node, IncidentKind::ReleaseFails { is_refused: how == Outcome::Rejected })
             }
-            Some(&Testimony::Check(_, passes)) => (event.node, IncidentKind::Checks { passes }),
+            Some(&Testimony::Check(_, passes, _)) => (event.node, IncidentKind::Checks { passes }),
             Some(Testimony::Doubt(_, BeliefEnd::Deadline | BeliefEnd::GivenUp)) => {
                 (event.node, IncidentKind::GivesUp)
             }

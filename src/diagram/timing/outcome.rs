@@ -145,7 +145,7 @@ fn all_clients_are_down(run: &Run) -> bool {
 /// Whether a client's check has failed, or a client has discarded a majority that came too late.
 fn has_noticed_expiry(run: &Run) -> bool {
     run.record.events.iter().any(|event| match event.note() {
-        Some(Testimony::Check(_, passes)) => !passes,
+        Some(Testimony::Check(_, passes, _)) => !passes,
         Some(Testimony::Count(_, Ask::Acquire, ballot, _, None)) => ballot.carried(),
         _ => false,
     })

@@ -4,7 +4,7 @@ use lockscope_core::judge::{
     Ask, BeliefEnd, Grant, IntervalKind, LockId, Mode, SectionEnd, SessionState, Testimony,
     TruthEnd,
 };
-use lockscope_core::sim::{Event, EventId, Outcome, ProcId, What};
+use lockscope_core::sim::{Event, EventId, Local, Outcome, ProcId, What};
 
 use crate::account::{is_regained, is_suspension};
 use crate::format::ordinal;
@@ -125,7 +125,14 @@ impl Narrator<'_> {
         why.is_loss() && self.run.setting("renew.failure", id) != "carry-on" && !since.any(lost)
     }
 
-    pub(super) fn check(&self, id: EventId, node: ProcId, lock: LockId, holds: bool) -> String {
+    pub(super) fn check(
+        &self,
+        id: EventId,
+        node: ProcId,
+        lock: LockId,
+        holds: bool,
+        deadline: Option<Local>,
+    ) -> String {
         let (me, name) = (self.name(node), self.lock(lock));
         let belief = self
             .open_at(IntervalKind::Belief, id)
@@ -137,8 +144,13 @@ impl Narrator<'_> {
             };
         }
         let but = belief.map_or_else(String::new, |belief| self.in_fact(id, &me, belief.grant));
-        format!("{me} checks its clock and concludes that it still holds {name}.{but}")
+        format!("{me} {} and concludes that it still holds {name}.{but}", checks(deadline))
     }
+}
+
+/// What a client does at a `check`.
+pub(crate) fn checks(deadline: Option<Local>) -> &'static str {
+    if deadline.is_some() { "checks its clock" } else { "has no deadline to check" }
 }
 
 /// The sentence that explains the meaning of a timeout.

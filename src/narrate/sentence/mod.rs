@@ -12,7 +12,7 @@ mod resource;
 mod service;
 mod votes;
 
-pub(super) use client::request;
+pub(super) use client::{checks, request};
 use client::{close, session};
 use lockscope_core::judge::Ask;
 use lockscope_core::judge::Testimony;
@@ -104,7 +104,9 @@ impl Narrator<'_> {
                     false => doubt,
                 }
             }
-            Testimony::Check(lock, holds) => self.check(id, node, *lock, *holds),
+            Testimony::Check(lock, holds, deadline) => {
+                self.check(id, node, *lock, *holds, *deadline)
+            }
             Testimony::Begin(section) => {
                 format!("{me} enters its {} critical section.", ordinal(section.number))
             }

@@ -318,6 +318,9 @@ impl Narrator<'_> {
             Outcome::Timeout => {
                 format!("{me} times out waiting for a reply to its {what}. {UNKNOWN}")
             }
+            Outcome::Closed if self.run.names().deployment.is_independent() => {
+                format!("{me}'s library raises an error because not all nodes have replied.")
+            }
             Outcome::Closed => {
                 format!("{me} is disconnected before it gets a reply to its {what}. {UNKNOWN}")
             }

@@ -233,13 +233,18 @@ impl Narrator<'_> {
     /// Describes the orderly end of a grant. A shared lock or a pooled session can have another holder.
     fn frees(&self, id: EventId, lock: LockId, client: ProcId, reason: &str) -> String {
         let (me, name) = (self.actor(id), self.lock(lock));
+        let by_session = self.run.names().wording.held_by_session;
+        let mut lasting = self.open_at(IntervalKind::Truth, id).filter(|i| i.ended != Some(id));
         match self.other_holder(lock, client, id) {
-            Some(other) if self.run.names().wording.held_by_session => {
+            Some(other) if by_session => {
                 let (whose, other) = (self.whose(client), self.whose(other.client));
                 format!(
                     "{me} ends {whose} hold on {name} because {reason}. {other} session still \
                      holds {name}."
                 )
+            }
+            _ if by_session && lasting.any(|i| (i.lock, i.client) == (lock, client)) => {
+                format!("{me} ends one of {} holds on {name} because {reason}.", self.whose(client))
             }
             _ => match self.run.mechanism() {
                 Mechanism::Queue(entry) => format!(

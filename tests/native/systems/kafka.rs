@@ -256,3 +256,9 @@ fn every_decision_of_the_broker_has_a_rule_and_every_run_can_be_shown() {
         assert!(!diagram::layout_story(&run, &layout).marks.is_empty());
     }
 }
+
+#[test]
+fn a_partition_can_have_its_own_first_token() {
+    let run = queue(AT_LEAST_ONCE).set("lock.first_token.lock", "7").run();
+    assert!(narrate::log(&run).contains(" 7)"), "{}", narrate::log(&run));
+}

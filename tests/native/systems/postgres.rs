@@ -6,7 +6,7 @@ use lockscope_core::sim::Micros;
 use lockscope_core::systems::{Fact, Registry, TableRow};
 
 use crate::support::postgres::{assert_shows, database, deposits};
-use crate::support::{Case, Draws, count, seeds, world_at};
+use crate::support::{Case, Draws, count, seeds, sentences, world_at};
 
 const IN_TRANSACTION: &str =
     "begin; acquire; read balance; work 1s; write balance = balance + $; commit";
@@ -351,4 +351,36 @@ fn a_client_can_connect_again_for_a_statement_that_it_retries() {
     let case = case.edits("at 1s kill postgres; at 1200ms restart postgres");
     case.expect("balance == 100");
     case.set("postgres.reconnect", "retry").expect("balance == 7");
+}
+
+#[test]
+fn a_statement_on_another_cell_is_no_retry() {
+    Case::new(&[("x", 0), ("y", 0)])
+        .system("postgres")
+        .set("postgres.reconnect", "retry")
+        .client("client-a", "0s", "begin; sleep 2s; write x = 1; write y = 1; commit")
+        .edits("at 1s terminate postgres client-a")
+        .expect("x == 0; y == 0");
+}
+
+#[test]
+fn an_id_that_overflows_is_an_error() {
+    let program = "SELECT n FROM t WHERE id = 9223372036854775806 + 5; \
+                   if rejected; write balance = 1; end";
+    let case = database().table("t", "n").row("t", &[("n", 5)]);
+    case.client("client-a", "0s", program).expect("balance == 1");
+}
+
+#[test]
+fn a_client_that_holds_both_modes_relies_on_the_stronger_one_that_is_left() {
+    for program in [
+        "acquire shared; work 1s; acquire; work 1s; release; work 1s; release",
+        "acquire; work 1s; acquire shared; work 1s; release; work 1s; release",
+        "acquire shared; begin; acquire; work 1s; commit; work 1s; release",
+    ] {
+        let case = database().client("client-a", "0s", program);
+        let case = case.client("client-b", "1500ms", "acquire shared; work 1s; release");
+        let run = case.shows("broken_promises + loss_unreported + orphan_us == 0; verdict Safe");
+        assert!(sentences(&run, "free", "postgres")[0].contains("one of Client A's holds"));
+    }
 }

@@ -172,3 +172,12 @@ fn a_release_waits_for_the_heartbeat_under_way() {
     let case = dynamodb().client("client-a", "0s", "acquire; work 5020ms; release");
     case.expect("extend client-a before free client-a; no take-over client-b");
 }
+
+#[test]
+fn a_lease_can_have_its_own_first_token() {
+    let first_grant = |key| {
+        let run = leaders().set("lock.token", "transitions").set(key, "7").run();
+        sentences(&run, "grant", "api-server").remove(0)
+    };
+    assert_eq!(first_grant("lock.first_token.lock"), first_grant("lock.first_token"));
+}

@@ -132,3 +132,39 @@ fn a_value_that_the_holder_sets_is_not_issued_by_redis() {
         assert_eq!(told, ["Redis changes the value of Client A's key to 2."], "{expiry}");
     }
 }
+
+#[test]
+fn a_script_that_sets_the_holders_value_again_makes_two_holders() {
+    let beside_holder = |script: &str| {
+        Case::new(&[])
+            .system("redis")
+            .client("client-a", "0s", "SET lock 1 NX PX 5000; work 3s; DEL lock")
+            .client("client-b", "1s", &format!("EVAL \"{script}\" 1 lock; work 1s"))
+    };
+    beside_holder("return redis.call('set', KEYS[1], 1, 'PX', 5000)").expect("overlap_us > 0");
+    beside_holder("redis.call('set', KEYS[1], 1, 'NX') return 2").expect("overlap_us == 0");
+}
+
+#[test]
+fn a_client_has_the_deadline_that_its_commands_give_the_key() {
+    for lines in [
+        "SET lock 7 NX PX 1000; SET lock 7 XX KEEPTTL",
+        "SET lock 7 NX PXAT now() + 1000",
+        "SET lock 7 NX PX 300; EVAL \"return redis.call('pexpire', KEYS[1], 1000)\" 1 lock",
+        "SET lock 7 NX PX 1000; EVAL \"redis.call('pexpire', KEYS[1], 5, 'GT') return 1\" 1 lock",
+        "EVAL \"return redis.call('set', KEYS[1], 7, 'NX', 'PX', 1000)\" 1 lock",
+    ] {
+        let program = format!("{lines}; sleep 500ms; check; sleep 1s; check");
+        let run = alone(&program).system("redis").run();
+        let checks = sentences(&run, "check", "client-a");
+        assert!(checks[0].contains("checks its clock and concludes"), "{lines}: {checks:?}");
+        assert!(checks[1].ends_with("its deadline has passed."), "{lines}: {checks:?}");
+    }
+}
+
+#[test]
+fn a_client_without_a_deadline_does_not_check_its_clock() {
+    let run = alone("SET lock 7 NX PX 1000 on all; locked; check").system("redlock").run();
+    let told = "Client A has no deadline to check and concludes that it still holds the lock.";
+    assert_eq!(sentences(&run, "check", "client-a"), [told]);
+}

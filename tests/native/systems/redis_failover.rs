@@ -346,3 +346,17 @@ fn orders_read_back_as_they_print_and_go_through_a_link() {
         }
     }
 }
+
+#[test]
+fn a_replaced_master_grants_a_value_that_was_used_before() {
+    for first_ends in ["DEL lock", "PEXPIRE lock 1500"] {
+        let again = format!("SET lock 7 NX; {first_ends}; sleep 2s; SET lock 7 NX; work 3s");
+        Case::new(&[])
+            .system("redis")
+            .set("redis.replicas", "1")
+            .client("client-a", "0s", &again)
+            .edits("at 0.9s cut redis-a redis-b; at 0.9s cut redis-b client-a")
+            .edits("at 1s fail-over redis-a to redis-b")
+            .expect("grants == 2; broken_promises == 1");
+    }
+}

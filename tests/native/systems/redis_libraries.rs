@@ -1,6 +1,6 @@
 //! The presets of `redis.profile`. The lesson `redisson` asserts their usual runs.
 
-use crate::support::{Case, counters};
+use crate::support::{Case, counters, sentences};
 
 const COUNT: &str = "acquire; if not ok stop; read x; work 3s; write x = x + 1; release";
 
@@ -103,4 +103,12 @@ fn shedlock_skips_keeps_its_shortest_hold_and_compares_only_on_request() {
         counters("redis", "acquire; work 12s; release", "11s").set("redis.profile", "shedlock");
     late.shows("foreign_release == 1");
     late.set("lock.release", "compare").shows("foreign_release == 0");
+}
+
+#[test]
+fn a_refusal_names_the_token_of_the_holders_re_entry() {
+    let program = "acquire; acquire; work 3s; release; release";
+    let run = counters("redis", program, "1s").set("redis.profile", "redisson-fenced").run();
+    let told = &sentences(&run, "refuse", "redis-a")[0];
+    assert!(told.contains("Client A holds the lock (token 2)"), "{told}");
 }

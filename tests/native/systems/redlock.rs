@@ -381,3 +381,9 @@ fn a_try_goes_by_the_ttl_that_stood_when_it_began_whatever_is_set_meanwhile() {
         }
     }
 }
+
+#[test]
+fn a_library_that_raises_an_error_is_not_disconnected() {
+    let run = redlock().set("redlock.error", "raise").edits("drop redis-a>client-a#1").run();
+    assert!(log(&run).contains("Client A's library raises an error"), "{}", log(&run));
+}

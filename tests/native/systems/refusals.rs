@@ -356,3 +356,9 @@ fn a_skipped_release_names_no_queue_where_the_system_has_none() {
         assert!(told.contains("skips the release because its library has not acquired"), "{told}");
     }
 }
+
+#[test]
+fn the_delay_after_an_expiry_ends_although_the_service_restarts() {
+    let case = delayed("queue").edits("at 10.5s kill lock-service; at 10.7s restart lock-service");
+    case.expect("grants == 2; stalled == 0");
+}

@@ -97,3 +97,12 @@ fn a_loop_of_picks_meets_the_limit_for_scans() {
     let case = Case::new(&[]).system("zookeeper").set("link.delay", "1us").until("1s");
     assert!(case.client("client-a", "0s", program).run().limit().is_some());
 }
+
+#[test]
+fn a_number_that_repeats_means_the_newest_znode() {
+    let program = "create lock/read- ephemeral sequential as mine; delete lock/mine; \
+                   create lock/write- ephemeral sequential as mine; delete lock/mine; \
+                   if ok; write x = 1; end";
+    let case = Case::new(&[("x", 0)]).system("zookeeper").set("zookeeper.created", "2147483647");
+    case.client("client-a", "0s", program).expect("x == 1");
+}

@@ -358,3 +358,33 @@ fn a_tick_that_is_too_short_and_a_counter_that_is_too_large_are_refused_in_words
         assert_eq!(refused(key, "2147483647"), Ok(()));
     }
 }
+
+#[test]
+fn the_session_check_knows_a_token_that_comes_from_the_parent() {
+    for token in ["cversion", "pzxid"] {
+        let case = three(WORK).set("lock.token", token).set("resource.check", "session");
+        case.expect("x == 3");
+        case.edits("pause client-a before write#1 for 40s").expect("x == 2; stale_accepted == 0");
+    }
+}
+
+#[test]
+fn a_program_that_ends_frees_its_lock_with_its_session() {
+    let run = standalone().client("client-a", "0s", "acquire").run();
+    assert!(sentences(&run, "free", "zk-a")[0].ends_with("Client A's session has ended."));
+}
+
+#[test]
+fn a_waiter_names_the_token_that_it_uses_after_a_change_of_the_setting() {
+    let run = three(WORK).edits("at 1.4s set lock.token sequence").run();
+    let told = sentences(&run, "believe", "client-b");
+    assert_eq!(told, ["Client B now thinks it holds the lock (token 1)."]);
+}
+
+#[test]
+fn a_zxid_shows_its_epoch_beside_a_token_sent_by_hand() {
+    let case = standalone().set("zookeeper.servers", "3").set("resource.check", "token");
+    let run = case.client("client-a", "0s", WORK).edits("send resource 99").run();
+    let told = &sentences(&run, "accept", "resource")[0];
+    assert!(told.contains("token (1,"), "{told}");
+}

@@ -3,7 +3,7 @@
 use super::Judge;
 use crate::judge::ids::LockId;
 use crate::judge::spans::{Span, total, union, without};
-use crate::judge::terms::{Ask, TruthEnd};
+use crate::judge::terms::{Ask, Mode, TruthEnd};
 use crate::judge::verdict::{Finding, Judgement, Orphaned};
 use crate::sim::{EventId, Micros, ProcId, Table, sort, sort_by_key};
 
@@ -95,8 +95,14 @@ impl Judge {
                 acquires.entry((*lock, *client)).or_default().push(*span);
             }
         }
+        let mut exclusive: Table<(LockId, ProcId), Vec<Span>> = Table::new();
+        for (_, g) in self.grants.iter().filter(|(_, g)| g.mode == Mode::Exclusive) {
+            let truth = (g.from, g.truth_end.map_or(end, |t| t.0));
+            exclusive.entry((g.lock, g.client)).or_default().push(truth);
+        }
         // Sort and merge the spans, so that each grant scans only those within its lifetime.
-        for spans in self.request_spans.values_mut().chain(acquires.values_mut()) {
+        let all = [&mut self.request_spans, &mut acquires, &mut exclusive];
+        for spans in all.into_iter().flat_map(|table| table.values_mut()) {
             *spans = union(std::mem::take(spans));
         }
         for (grant, g) in self.grants.iter() {
@@ -104,6 +110,8 @@ impl Judge {
             truths.entry(g.lock).or_default().push(truth);
             let key = (g.lock, g.client);
             let mut used = meeting(self.request_spans.get(&key), truth);
+            // While a client has both modes, only its exclusive grant can be orphaned.
+            used.extend(meeting(exclusive.get(&key).filter(|_| g.mode == Mode::Shared), truth));
             // The client waits for this grant until it believes in it. A new request waits for a
             // different grant.
             let until = g.believed.or(g.forgotten).unwrap_or(end);

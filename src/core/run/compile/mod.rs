@@ -23,7 +23,7 @@ pub use compiled::Compiled;
 use edits::place_edits;
 use judge_setup::setup;
 pub use names::{MOST_CELLS, MOST_NODES};
-use settings::defaults;
+use settings::{choose_wording, defaults};
 
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, Plan, list};
@@ -105,7 +105,7 @@ impl Builder<'_> {
         if !self.errors.is_empty() {
             return None;
         }
-        names.wording = system.wording(&settings);
+        choose_wording(&mut names, system, (&settings, &settings_then), &edits);
         let mut token_order = system.token_order(&settings);
         if names.single_tries.iter().any(Option::is_some) {
             (names.wording.token, token_order) = (CHOSEN, TokenOrder::Unordered);

@@ -2,10 +2,11 @@
 
 use super::builder::{Builder, place_of};
 use super::compiled::Compiled;
-use crate::run::edit::Edit;
+use crate::run::edit::{Edit, EditArgument};
 use crate::run::names::{Names, NodeKind};
 use crate::run::scenario::Scenario;
 use crate::sim::{Micros, ProcId, list, sort_by_key};
+use crate::systems::mechanism::Mechanism;
 use crate::systems::resource::check::Check;
 use crate::systems::{KEY_COLUMN, SettingKind, Settings, SettingsError, Stored, System, TableSpec};
 
@@ -40,6 +41,26 @@ impl Compiled {
         (*self.settings).clone().set(key, value).is_ok()
             && builder.unfit(&self.settings, key, value).is_none()
     }
+}
+
+/// Chooses the words for a run's tokens, which edits can mix with tokens of another kind.
+pub(super) fn choose_wording(
+    names: &mut Names,
+    system: &dyn System,
+    (settings, later): (&Settings, &[(Micros, usize, Settings)]),
+    edits: &[Edit],
+) {
+    names.wording = system.wording(settings);
+    let changes_token = matches!(system.mechanism(settings), Mechanism::Queue(_))
+        && later.iter().any(|change| system.wording(&change.2).token != names.wording.token);
+    if changes_token {
+        names.wording.token = "token";
+    }
+    let sends_small = |edit: &Edit| match edit.argument {
+        EditArgument::Token(token) => i32::try_from(token).is_ok(),
+        _ => false,
+    };
+    names.mixes_tokens = names.fences || changes_token || edits.iter().any(sends_small);
 }
 
 impl Builder<'_> {

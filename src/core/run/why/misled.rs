@@ -27,7 +27,7 @@ pub fn lag(run: &Run, id: EventId) -> Option<Lag> {
     let said = run.record.message(delivered);
     let stood = |i: &&Interval| {
         let open = i.began < said.sent && i.ended.is_none_or(|end| end > said.sent);
-        i.kind == IntervalKind::Truth && Some(i.grant) == op.grant && open
+        i.kind == IntervalKind::Truth && (Some(i.grant), i.token) == (op.grant, op.token) && open
     };
     let grant = run.judgement.intervals.iter().find(stood)?.grant;
     if !run.names().deployment.is_consensus() {

@@ -91,7 +91,7 @@ impl Walk<'_> {
                 });
                 return [self.wakes(), first.into_iter().collect()].concat();
             }
-            Testimony::Ask { ask: Ask::Renew, lock, .. } | Testimony::Check(lock, _) => {
+            Testimony::Ask { ask: Ask::Renew, lock, .. } | Testimony::Check(lock, ..) => {
                 let belief = |n: &Testimony| matches!(n, Testimony::Believe(l, ..) if l == lock);
                 return self.under(*lock, self.said(me, belief));
             }

@@ -145,9 +145,12 @@ impl ClientState {
 
     /// Whether the client may still act as holder by its own clock.
     pub(super) fn in_time(&self, cx: &Cx<'_, Locks>, lock: LockId) -> bool {
-        let held = self.held.iter().find(|h| h.0 == lock);
         let now = cx.clock(self.own.clock);
-        held.is_some_and(|h| h.1.deadline.is_none_or(|deadline| now < deadline))
+        self.believes(lock) && self.deadline(lock).is_none_or(|deadline| now < deadline)
+    }
+
+    pub(super) fn deadline(&self, lock: LockId) -> Option<Local> {
+        self.held.iter().find(|h| h.0 == lock)?.1.deadline
     }
 
     /// A number for a new request; also the key of its timer.

@@ -107,6 +107,17 @@ impl<'a, 'w> ClientCx<'a, 'w> {
         self.finish(task, Outcome::Ok);
     }
 
+    /// Moves the client's belief to another of its grants. Its section continues.
+    pub(crate) fn rely_on(
+        &mut self,
+        holder: (usize, LockId),
+        mode: Mode,
+        grant: Grant,
+        token: Option<Token>,
+    ) {
+        self.state.believe(self.sim, holder, mode, grant, token, None);
+    }
+
     /// Gives the held lock's token to an acquire that begins no new belief.
     pub(crate) fn hand_token(&mut self, task: usize, lock: LockId) {
         self.state.hand_token(self.sim, task, lock);

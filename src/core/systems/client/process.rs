@@ -117,7 +117,7 @@ impl Client {
 
     fn check(&mut self, cx: &mut Cx<'_, Locks>, lock: LockId) -> Flow {
         let holds = self.state.in_time(cx, lock);
-        cx.note(Testimony::Check(lock, holds));
+        cx.note(Testimony::Check(lock, holds, self.state.deadline(lock)));
         if holds {
             return Flow::Done(Outcome::Ok);
         }

@@ -51,9 +51,11 @@ pub(super) struct ConsumerGroup {
 
 impl ConsumerGroup {
     pub fn new(settings: &Settings, partitions: usize) -> ConsumerGroup {
+        // All partitions share one generation.
+        let first = (0..partitions).map(|lock| settings.count_for("lock.first_token", lock)).max();
         ConsumerGroup {
             members: Vec::new(),
-            generation: Token(settings.count("lock.first_token").cast_signed() - 1),
+            generation: Token(first.unwrap_or(1).cast_signed() - 1),
             rebalancing: false,
             committed: vec![0; partitions],
             session_timeout: settings.duration("session.timeout"),

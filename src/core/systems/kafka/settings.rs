@@ -32,6 +32,6 @@ pub(super) const SETTINGS: &[Setting] = &[
         kind: SettingKind::Number,
         default: "1",
         fixed: true,
-        about: "The token of the first assignment. Each rebalance adds 1.",
+        about: "The first token. Partitions share the highest. Each rebalance adds 1.",
     },
 ];

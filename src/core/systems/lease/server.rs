@@ -418,8 +418,12 @@ impl Actor<Locks> for Server {
     }
 
     fn on_start(&mut self, cx: &mut Cx<'_, Locks>) {
-        // After a restart, each surviving lease needs a new timer for its old deadline.
+        // After a restart, each surviving lease and lock-delay needs a new timer for its old deadline.
         for index in 0..self.locks.len() {
+            let now = cx.clock(self.clock);
+            if let Some(until) = self.locks[index].closed_until.filter(|until| *until > now) {
+                cx.timer(self.clock, until, index as u64);
+            }
             let holders = self.locks[index].holders.iter_mut();
             for (deadline, timer) in holders.filter_map(|holder| holder.expiry.as_mut()) {
                 *timer = cx.timer(self.clock, *deadline, index as u64);

@@ -10,7 +10,8 @@ use super::rows::{RowCall, RowStatement, int};
 use super::sql_advisory::{Action, AdvisoryCall};
 use super::words::{Instruction, Sent};
 use crate::judge::{
-    Ask, BeliefEnd, EventSpec, LockId, Mode, OwnEvent, Report, SectionEnd, Targets, Testimony,
+    Ask, BeliefEnd, CellId, EventSpec, Grant, LockId, Mode, OwnEvent, Report, SectionEnd, Targets,
+    Testimony, Token,
 };
 use crate::sim::{ClockKind, ConnId, Flow, Local, Micros, Outcome, ProcId, Waiting};
 use crate::systems::{
@@ -31,14 +32,33 @@ struct Call {
 }
 
 impl Call {
-    /// What tells the program's statements apart.
-    fn statement(&self) -> (&'static str, Option<Rc<str>>) {
-        let text = match &self.note {
-            Some(Testimony::Own(own)) => own.text.clone(),
-            _ => None,
-        };
-        (self.verb, text)
+    fn statement(&self) -> Statement {
+        match (&self.note, &self.command, self.kind) {
+            (_, _, CallKind::Cell(cell)) => Statement::OnCell(self.verb, cell.op.cell),
+            (_, Command::Lock(Hold { lock, .. }, _) | Command::Unlock(lock, _), _) => {
+                Statement::OnLock(self.verb, *lock)
+            }
+            (Some(Testimony::Own(own)), ..) => Statement::Text(self.verb, own.text.clone()),
+            _ => Statement::Text(self.verb, None),
+        }
     }
+}
+
+/// What tells the program's statements apart. Each begins with its verb.
+#[derive(Clone, PartialEq, Eq)]
+enum Statement {
+    OnCell(&'static str, CellId),
+    OnLock(&'static str, LockId),
+    Text(&'static str, Option<Rc<str>>),
+}
+
+/// An acquisition that the server has granted. Each mode of a lock has its own grant.
+#[derive(Clone, Copy)]
+struct Acquired {
+    task: usize,
+    hold: Hold,
+    grant: Grant,
+    token: Option<Token>,
 }
 
 #[derive(Clone, Copy)]
@@ -63,14 +83,14 @@ pub(super) struct PostgresClient {
     unsent: Vec<Call>,
     sent: Requests<Call>,
     resting: Requests<Call>,
-    holds: Vec<Hold>,
+    holds: Vec<Acquired>,
     /// The program is between `begin` and `commit` or `rollback`.
     in_transaction: bool,
     /// The session was lost with a transaction or a lock. The rest of that work must not run on a
     /// new session, where nothing would protect it.
     interrupted: bool,
     /// The statements that have failed since then.
-    failed: Vec<(&'static str, Option<Rc<str>>)>,
+    failed: Vec<Statement>,
 }
 
 impl PostgresClient {
@@ -209,8 +229,9 @@ impl PostgresClient {
             Command::Unlock(lock, mode) => {
                 self.interrupted &= self.in_transaction;
                 let hold = Hold { lock, mode, scope: Scope::Session };
-                if let Some(index) = self.holds.iter().rposition(|own| *own == hold) {
-                    self.drop_hold(cx, index, BeliefEnd::Released);
+                if let Some(index) = self.holds.iter().rposition(|own| own.hold == hold) {
+                    let ended = self.holds.remove(index);
+                    self.hold_ended(cx, ended, BeliefEnd::Released);
                 }
             }
             Command::UnlockAll => {
@@ -221,20 +242,33 @@ impl PostgresClient {
         }
     }
 
-    fn session_hold(&self, lock: LockId) -> Option<usize> {
-        self.holds.iter().rposition(|hold| hold.lock == lock && hold.scope == Scope::Session)
+    fn holds_of(&self, lock: LockId) -> impl DoubleEndedIterator<Item = Acquired> {
+        self.holds.iter().copied().filter(move |own| own.hold.lock == lock)
     }
 
-    fn drop_hold(&mut self, cx: &mut ClientCx, index: usize, why: BeliefEnd) {
-        let lock = self.holds.remove(index).lock;
-        if self.holds.iter().all(|hold| hold.lock != lock) {
-            cx.doubt(lock, why);
+    /// The acquisition that the client relies on: the latest one in its strongest mode.
+    fn strongest(&self, lock: LockId) -> Option<Acquired> {
+        self.holds_of(lock).max_by_key(|own| own.hold.mode == Mode::Exclusive)
+    }
+
+    /// Ends the belief in a lock, or moves it to the grant that remains.
+    fn hold_ended(&self, cx: &mut ClientCx, ended: Acquired, why: BeliefEnd) {
+        let lock = ended.hold.lock;
+        let was_relied_on =
+            cx.state.believes(lock) && cx.state.last_grant(lock) == Some(ended.grant);
+        match self.strongest(lock) {
+            None => cx.doubt(lock, why),
+            // An interrupted session is about to lose the others too.
+            Some(rest) if was_relied_on && rest.grant != ended.grant && !self.interrupted => {
+                cx.rely_on((rest.task, lock), rest.hold.mode, rest.grant, rest.token);
+            }
+            Some(_) => {}
         }
     }
 
     fn drop_holds(&mut self, cx: &mut ClientCx, scope: Scope, why: BeliefEnd) {
-        while let Some(index) = self.holds.iter().position(|hold| hold.scope == scope) {
-            self.drop_hold(cx, index, why);
+        for ended in Vec::from_iter(self.holds.extract_if(.., |own| own.hold.scope == scope)) {
+            self.hold_ended(cx, ended, why);
         }
     }
 
@@ -274,8 +308,10 @@ impl PostgresClient {
         }
         match (reply, &call.command, call.kind) {
             (Reply::Granted(grant, token), Command::Lock(hold, _), _) if cx.waits(call.task) => {
-                self.holds.push(*hold);
-                cx.acquired((call.task, hold.lock), hold.mode, *grant, *token, None);
+                let new = Acquired { task: call.task, hold: *hold, grant: *grant, token: *token };
+                self.holds.push(new);
+                let Acquired { hold, grant, token, .. } = self.strongest(hold.lock).unwrap_or(new);
+                cx.acquired((call.task, hold.lock), hold.mode, grant, token, None);
             }
             // The task was stopped, so no client code consumes the grant.
             (Reply::Granted(..), ..) => self.end(cx, call, Outcome::Lost),
@@ -433,7 +469,8 @@ impl LockClient for PostgresClient {
         cx: &mut ClientCx,
         LockCall { task, lock, within, .. }: LockCall,
     ) -> Flow {
-        let mode = self.session_hold(lock).map_or(Mode::Exclusive, |index| self.holds[index].mode);
+        let latest = self.holds_of(lock).rfind(|own| own.hold.scope == Scope::Session);
+        let mode = latest.map_or(Mode::Exclusive, |own| own.hold.mode);
         let command = Command::Unlock(lock, mode);
         let note = asks(lock, Ask::Release, true, Some(self.timeout()));
         self.submit(cx, Call { task, verb: "release", command, note, within, kind: CallKind::Once })

@@ -141,7 +141,7 @@ impl RowCall {
         };
         let local = |place: usize| self.locals.get(place.checked_sub(self.statement.width + 1)?);
         let value = value.bound(&|place| local(place).copied());
-        value.first_var().is_none().then(|| value.eval(&[]))
+        value.first_var().is_none().then(|| value.compute_strictly(&[]).ok())?
     }
 
     /// Whether the statement goes through all rows. `SKIP LOCKED` does so to name those it skips.

@@ -59,8 +59,8 @@ pub(super) const SETTINGS: &[Setting] = &[
         default: "read-committed",
         fixed: false,
         about: "The isolation level of a `BEGIN` that names none. With `repeatable-read`, a transaction \
-                reads from the snapshot of its first statement. It is `rejected` if it writes or \
-                locks a row that has changed since.",
+                reads from the snapshot of its first query. It is `rejected` if it writes or \
+                locks a row that another commit has changed since.",
     },
     Setting {
         key: "postgres.deadlock_timeout",

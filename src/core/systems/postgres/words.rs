@@ -107,8 +107,8 @@ pub(super) const WORDS: &[OwnWord] = &[
         doc: Some(WordDoc {
             form: "INSERT INTO TABLE [(COLUMNS)] VALUES (VALUES) [ON CONFLICT [(id)] DO NOTHING|ON CONFLICT (id) DO UPDATE SET VALUES [WHERE CONDITION]] [RETURNING COLUMNS]",
             outcomes: MAY_MISS,
-            about: "Inserts a row. If its `id` exists, the outcome is `rejected`. With `ON CONFLICT`, the \
-             outcome is `refused` if nothing was written.",
+            about: "Inserts a row. If its `id` exists, the outcome is `rejected`. With `ON CONFLICT`, it \
+             is `refused` if that clause skips the row.",
         }),
     },
     OwnWord {

@@ -31,10 +31,13 @@ impl RecordStore {
         RecordStore(vec![Slot { record: None, holders: Vec::new(), counter: None }; locks])
     }
 
-    /// A store that numbers the versions itself. Each lock starts with this record.
-    pub fn numbered(locks: usize, record: Option<Record>) -> RecordStore {
-        let counter = Some(record.map_or(0, |record| record.version));
-        RecordStore(vec![Slot { record, holders: Vec::new(), counter }; locks])
+    /// A store that numbers the versions itself, with the first record of each lock.
+    pub fn numbered(records: impl Iterator<Item = Option<Record>>) -> RecordStore {
+        let slot = |record: Option<Record>| {
+            let counter = Some(record.map_or(0, |record| record.version));
+            Slot { record, holders: Vec::new(), counter }
+        };
+        RecordStore(records.map(slot).collect())
     }
 }
 

@@ -78,9 +78,12 @@ impl System for Kubernetes {
     }
 
     fn servers(&self, settings: &Settings, locks: usize, _: ProcId) -> Vec<ServerSpec> {
-        let transitions = settings.count("lock.first_token").cast_signed() - 1;
-        let free = Record { holder: None, duration: Some(Micros::ZERO), version: 1, transitions };
-        let store = RecordStore::numbered(locks, (transitions >= 0).then_some(free));
+        let store = RecordStore::numbered((0..locks).map(|lock| {
+            let transitions = settings.count_for("lock.first_token", lock).cast_signed() - 1;
+            let free =
+                Record { holder: None, duration: Some(Micros::ZERO), version: 1, transitions };
+            (transitions >= 0).then_some(free)
+        }));
         vec![ServerSpec::new("api-server", "Kubernetes", Box::new(store))]
     }
 

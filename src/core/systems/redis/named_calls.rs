@@ -7,10 +7,10 @@ use std::rc::Rc;
 use super::instruction::{Action, Instruction, NamedRequest};
 use super::observer::RedisObserver;
 use super::protocol::{Bounds, Command, Lifetime, Reply, ScriptCall, SetReply};
-use super::signatures::Slot;
+use super::signatures::{LONGEST_TTL_MS, Slot};
 use super::version::Version;
 use crate::judge::{Ask, BeliefEnd, Grant, LockId, Mode, Testimony, Token};
-use crate::sim::{Local, Micros, Outcome};
+use crate::sim::{ClockKind, Local, Micros, Outcome};
 use crate::systems::{ClientCx, WorkRole};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -22,6 +22,12 @@ pub(super) struct NamedCall {
     /// The value that the command sets or compares.
     pub value: Option<i64>,
     pub ttl: Option<Micros>,
+    /// The command leaves the key's expiry alone, and so the client's deadline.
+    keeps_ttl: bool,
+    /// Its script has set a key that was not the client's.
+    has_taken: bool,
+    /// The number of the client's last request before this one.
+    after: u64,
     meaning: ReplyMeaning,
     /// The local for the reply.
     into: Option<usize>,
@@ -63,6 +69,16 @@ pub(super) fn number_in(reply: &Reply) -> i64 {
         Reply::Bulk(text) => text.number().unwrap_or(0),
         _ => (outcome_of(reply) == Outcome::Ok).into(),
     }
+}
+
+/// How long a key lasts from now on, by the client's own clock.
+fn ttl_of(cx: &ClientCx, life: Lifetime) -> Option<Micros> {
+    let ms = match life {
+        Lifetime::For(ms) => ms,
+        Lifetime::Until(end) => end.saturating_sub(cx.clock(ClockKind::Wall).0.div_euclid(1_000)),
+        Lifetime::Forever | Lifetime::Kept => return None,
+    };
+    Some(Micros::from_millis(ms.clamp(0, LONGEST_TTL_MS).cast_unsigned()))
 }
 
 fn outcome_of(reply: &Reply) -> Outcome {
@@ -110,17 +126,17 @@ impl NamedCall {
             (Command::Add(..) | Command::Left { .. }, _) => (None, ReplyMeaning::Count),
             _ => (None, ReplyMeaning::Plain),
         };
-        let ttl = if let Some(Lifetime::For(ms)) = life {
-            Some(Micros::from_millis(ms.max(0).cast_unsigned()))
-        } else {
-            None
-        };
+        let keeps_ttl = life == Some(Lifetime::Kept)
+            || meaning == ReplyMeaning::Count
+            || matches!(instruction.action, Action::Script(..));
         // An earlier reply must not pass for that of a call which gets none. A `GET` keeps it, as a `read` does.
         if let Some(place) = instruction.into.filter(|_| instruction.verb() != "GET") {
             cx.set_local(place, 0);
         }
         let (name, value) = (message_name(instruction), set.or(expected).filter(|_| ask.is_some()));
-        let call = NamedCall { name, ask, value, ttl, meaning, into: instruction.into };
+        let (ttl, after) = (life.and_then(|life| ttl_of(cx, life)), cx.state.last_request());
+        let (has_taken, into) = (false, instruction.into);
+        let call = NamedCall { name, ask, value, ttl, keeps_ttl, has_taken, after, meaning, into };
         (
             call,
             NamedRequest { instruction: instruction.clone(), values, command: command.into(), ask },
@@ -142,7 +158,7 @@ impl NamedCall {
         }
     }
 
-    /// The same call with the value that its script has given to the key, if any.
+    /// The same call with the value and the TTL that its script has given to the key, if any.
     pub fn with_value_set(self, cx: &mut ClientCx, lock: LockId) -> NamedCall {
         let grant = match (self.name, self.ask) {
             ("EVAL", Some(Ask::Acquire)) => new_grant(cx, lock),
@@ -150,7 +166,15 @@ impl NamedCall {
             _ => None,
         };
         let set = grant.and_then(|grant| cx.observer::<RedisObserver>().value_of(lock, grant));
-        NamedCall { value: self.value.or(set), ..self }
+        let (value, me) = (self.value.or(set), cx.me());
+        match cx.observer::<RedisObserver>().change_by(lock, me) {
+            Some(change) if self.name == "EVAL" && change.request > self.after => {
+                let value = value.or(change.value.filter(|_| change.takes && self.ask.is_some()));
+                let (ttl, has_taken) = (change.ttl, change.takes);
+                NamedCall { value, ttl, keeps_ttl: false, has_taken, ..self }
+            }
+            _ => NamedCall { value, ..self },
+        }
     }
 
     /// Ends the call. `own` is the latest value that this client has set, or may have set.
@@ -179,7 +203,7 @@ impl NamedCall {
                 cx.finish(task, outcome);
             }
             (Some(Ask::Acquire), _) if self.meaning != ReplyMeaning::Plain && cx.waits(task) => {
-                self.may_have_taken(cx, (task, lock), outcome);
+                self.may_have_taken(cx, (task, lock), outcome, deadline);
             }
             (Some(ask), Outcome::Refused) if !is_open => cx.answer(task, lock, ask, outcome),
             (Some(Ask::Acquire), _) if !cx.waits(task) => cx.granted_to_stopped_task(lock),
@@ -194,9 +218,11 @@ impl NamedCall {
                 cx.note(Testimony::Answer(lock, ask, Outcome::Ok));
                 if ask == Ask::Renew {
                     if self.value.is_some() && self.name != "EVAL" && !cx.state.believes(lock) {
-                        adopt(cx, (task, lock), self.value);
+                        adopt(cx, (task, lock), self.value, deadline);
                     }
-                    cx.extend(lock, deadline);
+                    if !self.keeps_ttl {
+                        cx.extend(lock, deadline);
+                    }
                 }
                 cx.finish(task, outcome);
             }
@@ -204,16 +230,28 @@ impl NamedCall {
     }
 
     /// The server's record says whether a script, a `GETSET` or an `INCR` has set the key.
-    fn may_have_taken(self, cx: &mut ClientCx, (task, lock): (usize, LockId), outcome: Outcome) {
+    fn may_have_taken(
+        self,
+        cx: &mut ClientCx,
+        (task, lock): (usize, LockId),
+        outcome: Outcome,
+        deadline: Option<Local>,
+    ) {
         let has_set = new_grant(cx, lock).is_some();
+        let says_yes = self.meaning == ReplyMeaning::Script && outcome == Outcome::Ok;
+        // Setting the holder's value once more makes no new holder.
+        if says_yes && self.has_taken && !has_set && !cx.state.declares(lock) {
+            let (mode, token) = (Mode::Exclusive, self.value.map(Token));
+            let grant = cx.assume_grant(lock, mode, token);
+            return cx.acquired((task, lock), mode, grant, token, deadline);
+        }
         cx.note(Testimony::Answer(
             lock,
             Ask::Acquire,
             if has_set { Outcome::Ok } else { Outcome::Refused },
         ));
-        let says_yes = self.meaning == ReplyMeaning::Script && outcome == Outcome::Ok;
         if says_yes || cx.state.declares(lock) {
-            adopt(cx, (task, lock), self.value);
+            adopt(cx, (task, lock), self.value, deadline);
         }
         cx.finish(task, outcome);
     }
@@ -224,7 +262,7 @@ fn looked(cx: &mut ClientCx, (task, lock): (usize, LockId), reply: &Reply, own: 
     let found = if let Reply::Bulk(text) = reply { text.number() } else { None };
     if found.is_some() && found == own {
         cx.note(Testimony::Answer(lock, Ask::Holder, Outcome::Ok));
-        adopt(cx, (task, lock), own);
+        adopt(cx, (task, lock), own, None);
     } else {
         cx.note(Testimony::Answer(lock, Ask::Holder, Outcome::Refused));
         cx.doubt(lock, BeliefEnd::Refused);
@@ -240,8 +278,13 @@ fn new_grant(cx: &mut ClientCx, lock: LockId) -> Option<Grant> {
 }
 
 /// A client whose `SET` went unanswered finds its own value in the key.
-fn adopt(cx: &mut ClientCx, (task, lock): (usize, LockId), value: Option<i64>) {
+fn adopt(
+    cx: &mut ClientCx,
+    (task, lock): (usize, LockId),
+    value: Option<i64>,
+    deadline: Option<Local>,
+) {
     if let Some(grant) = new_grant(cx, lock).filter(|_| cx.waits(task)) {
-        cx.believe((task, lock), Mode::Exclusive, grant, value.map(Token), None);
+        cx.believe((task, lock), Mode::Exclusive, grant, value.map(Token), deadline);
     }
 }

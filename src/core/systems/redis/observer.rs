@@ -7,7 +7,7 @@
 use super::redlock::quorum;
 use super::string::Text;
 use crate::judge::{Grant, LockId, Token, TruthEnd};
-use crate::sim::{Micros, ProcId};
+use crate::sim::{Micros, ProcId, Table};
 use crate::systems::WorkRole;
 
 /// One master's value for a lock key.
@@ -59,6 +59,16 @@ struct Granted {
     token: Option<Token>,
 }
 
+/// What a request has made of a lock's key. The author of a script knows that from its reply.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct KeyChange {
+    pub request: u64,
+    pub ttl: Option<Micros>,
+    pub value: Option<i64>,
+    /// Whether it has set a key that was not its sender's.
+    pub takes: bool,
+}
+
 /// The masters' keys of one lock.
 #[derive(Clone, Default, Debug)]
 struct Poll {
@@ -68,6 +78,8 @@ struct Poll {
     grants: Vec<Granted>,
     /// The deadlines that clients computed for themselves.
     promises: Vec<Promise>,
+    /// The latest change by each client.
+    changes: Table<ProcId, KeyChange>,
     is_unserved: bool,
     is_counter: bool,
 }
@@ -175,6 +187,14 @@ impl RedisObserver {
         (grant, token): (Grant, Option<Token>),
     ) {
         self.of(lock).grants.push(Granted { value, client, grant, token });
+    }
+
+    pub(super) fn note_change(&mut self, lock: LockId, client: ProcId, change: KeyChange) {
+        self.of(lock).changes.insert(client, change);
+    }
+
+    pub(super) fn change_by(&mut self, lock: LockId, client: ProcId) -> Option<KeyChange> {
+        self.of(lock).changes.get(&client).copied()
     }
 
     /// A grant gets its token.

@@ -69,7 +69,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         default: "delete",
         fixed: false,
         about: "What a client does when an attempt gets no reply: it deletes its value in case \
-                the key was set; it does nothing.",
+                the key was set; it leaves the key.",
     },
     Setting {
         key: "lock.watchdog",
@@ -210,8 +210,8 @@ pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
         kind: SettingKind::Choice(&["all", "quorum", "yes"]),
         default: "all",
         fixed: false,
-        about: "When a client decides: after all Redis nodes have replied or timed out; as soon as \
-                a majority agrees; as soon as a majority has granted the lock in time.",
+        about: "When a client decides: after all Redis nodes have replied or timed out, or its time \
+                budget is spent; once a majority agrees; once a majority has granted the lock in time.",
     },
     Setting {
         key: "redlock.count_from",
@@ -221,7 +221,8 @@ pub(super) const REDLOCK_SETTINGS: &[Setting] = &[
         about: "When a client starts counting the TTL: at the start of the successful attempt; at \
                 the start of the first attempt, and anew after a late majority; at the last reply, \
                 when it resets the TTL of all its keys. Until that reset, the keys last twice the \
-                client’s time budget. The budget is at most 1.5 s per node.",
+                client’s time budget. The budget is at most 1.5 s per node. One silent node during \
+                the reset fails the `acquire`.",
     },
     Setting {
         key: "redlock.elapsed",

@@ -6,7 +6,7 @@ use super::string::Text;
 use super::version::Version;
 
 /// A longer TTL counts as 1,000 years, which fits the simulator's microseconds. No run can tell.
-const LONGEST_TTL_MS: i64 = 1_000 * 365 * 24 * 3_600_000;
+pub(super) const LONGEST_TTL_MS: i64 = 1_000 * 365 * 24 * 3_600_000;
 
 /// An argument after the key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

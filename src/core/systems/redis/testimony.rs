@@ -7,9 +7,10 @@
 
 use super::events::{HOLD_COUNT, PAST_EXPIRY};
 use super::keyspace::{KeyEntry, KeyEvent, KeyValue, Keyspace};
-use super::observer::{Agreed, MasterVote, RedisObserver, VoteEffect};
+use super::observer::{Agreed, KeyChange, MasterVote, RedisObserver, VoteEffect};
 use super::protocol::{Bounds, Command, Reply, SetCondition, SetReply};
 use super::scripts::Script;
+use super::signatures::LONGEST_TTL_MS;
 use super::string::Text;
 use crate::judge::{Ask, Grant, LockId, Mode, OwnEvent, Reason, Testimony, Token, TruthEnd};
 use crate::sim::{ClockKind, Cx, Local, Micros, ProcId};
@@ -198,6 +199,16 @@ impl Witness {
             let is_attempt =
                 changes.iter().any(|c| c.1 == KeyEvent::IncrBy && c.0 == seat.keys.lock)
                     && cx.observer::<RedisObserver>().is_counter(lock);
+            if let Some(entry) = keys.raw(&seat.keys.lock).filter(|_| last.is_some()) {
+                let sets = changes.iter().any(|c| c.1 == KeyEvent::Set && c.0 == seat.keys.lock);
+                let change = KeyChange {
+                    request: context.request,
+                    ttl: term(cx, entry.expires),
+                    value: text(Some(entry)).and_then(Text::number),
+                    takes: sets && seat.held.as_ref().is_none_or(|held| held.client != context.by),
+                };
+                cx.observer::<RedisObserver>().note_change(lock, context.by, change);
+            }
             if let Some(what) = last.filter(|what| is_attempt && !what.deletes()) {
                 let asks = text(keys.raw(&seat.keys.lock)) == Some(&FIRST_COUNT);
                 let context = CommandContext { asks, extends: !asks, ..context };
@@ -373,7 +384,10 @@ impl LockKeyState {
         let (holds, held_before) = (holds(there), old.as_ref().and_then(|held| held.holds));
         // An owner keeps its value, so only the count tells a new grant from a re-entry.
         let old = old.filter(|_| !(context.asks && holds == Some(1)));
-        let now = cx.now();
+        let (me, now, wall) = (cx.me(), cx.now(), cx.clock(ClockKind::Wall));
+        let lasts = |held: &HeldKey| held.expires.is_none_or(|end| wall < gone_at(end));
+        let is_reentry =
+            own && old.as_ref().is_some_and(|held| lasts(held) && Some(&held.value) == text(there));
         let is_recount = old.is_some() && holds.is_some() && holds != held_before;
         self.held = holders_value(cx, lock, there).map(|value| match old {
             // Programs may all use one value. A successful `NX` still makes its sender the holder.
@@ -412,6 +426,9 @@ impl LockKeyState {
             }
         }
         self.vote(cx, why, context);
+        if context.asks && !is_reentry && cx.observer::<RedisObserver>().is_deposed(me) {
+            self.unheard(cx);
+        }
         if is_recount {
             let (client, lock) = (Some(context.by), Some(lock));
             cx.note(Testimony::Own(OwnEvent { client, lock, value: holds, ..HOLD_COUNT.event() }));
@@ -428,7 +445,7 @@ impl LockKeyState {
             self.held = None;
             return;
         } else if cx.observer::<RedisObserver>().is_deposed(me) {
-            return self.unheard(cx, context);
+            return;
         }
         let vote = self.held.as_ref().map(|held| MasterVote {
             master: me,
@@ -500,13 +517,9 @@ impl LockKeyState {
 
     /// Reports a grant by a master that does not yet know it was replaced. The grant does not
     /// count.
-    fn unheard(&mut self, cx: &mut Cx<'_, Locks>, context: CommandContext) {
-        let Some(held) = self.held.as_ref().filter(|_| context.asks) else { return };
+    fn unheard(&self, cx: &mut Cx<'_, Locks>) {
+        let Some(held) = &self.held else { return };
         let (lock, client, value, token) = (self.lock, held.client, held.value.clone(), held.token);
-        if held.holds != Some(1) && cx.observer::<RedisObserver>().grant_of(lock, &value).is_some()
-        {
-            return;
-        }
         let term = term(cx, held.expires);
         let grant = void_grant(cx, (lock, client), token, (term, TruthEnd::Forgotten));
         cx.observer::<RedisObserver>().remember(lock, (value, client), (grant, token));
@@ -592,5 +605,5 @@ pub(super) fn void_grant(
 fn term(cx: &Cx<'_, Locks>, expires: Option<i64>) -> Option<Micros> {
     let now = cx.clock(ClockKind::Wall).0.div_euclid(1_000);
     let left = expires?.saturating_sub(now);
-    Some(Micros::from_millis(u64::try_from(left).unwrap_or(0)))
+    Some(Micros::from_millis(left.clamp(0, LONGEST_TTL_MS).cast_unsigned()))
 }

@@ -47,7 +47,7 @@ pub(super) const WORDS: &[OwnWord] = &[
              `IFEQ` needs Redis 8.4 or Valkey. The options can have any order."
         )
     ),
-    word!("SETNX", doc("SETNX KEY VALUE", "Sets the key only if it is absent. It never expires.")),
+    word!("SETNX", doc("SETNX KEY VALUE", "Sets the key without a TTL, only if it is absent.")),
     word!(
         "SETEX",
         never_refused(
@@ -64,7 +64,7 @@ pub(super) const WORDS: &[OwnWord] = &[
         "GET",
         doc(
             "GET KEY [as LOCAL]",
-            "Reads the key into a local of the same name, or of the name after `as`. Refused: it is absent, and the local is 0."
+            "Reads the key into the local after `as`, or else one of its own name, if a local can have it. Refused: it is absent, and the local is 0."
         )
     ),
     word!("DEL", doc("DEL KEY", "Deletes the key, whoever has set it.")),

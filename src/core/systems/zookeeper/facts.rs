@@ -1,15 +1,15 @@
 //! A ZooKeeper server's facts for display: role, lock queues, watches and sessions.
 
-use super::observer;
+use super::observer::{self, QueueObserver};
 use super::path::number_of;
 use super::protocol::Zxid;
 use super::server::{Lifecycle, Server};
 use super::token_source::TokenSource;
 use super::txn::{ZnodeOwner, zxid};
 use crate::judge::{LockId, Token};
-use crate::sim::{ClockKind, Clocks, Micros, ProcId};
+use crate::sim::{ClockKind, Clocks, Cx, Micros, ProcId};
 use crate::systems::consensus::MemberRole;
-use crate::systems::{Fact, ON_DISK, Piece, UNNUMBERED};
+use crate::systems::{Fact, Locks, ON_DISK, Piece, UNNUMBERED};
 
 impl Server {
     /// The client whose session owns a znode.
@@ -18,13 +18,20 @@ impl Server {
     }
 
     /// Whether that token is the holder's, as far as this server knows.
-    pub(super) fn holds(&self, lock: LockId, token: Token, rule: TokenSource) -> bool {
+    pub(super) fn holds(
+        &self,
+        cx: &mut Cx<'_, Locks>,
+        lock: LockId,
+        token: Token,
+        rule: TokenSource,
+    ) -> bool {
         let Some(parent) = self.start.locks.get(usize::from(lock.0)) else { return false };
         let (queue, holding) = observer::queue(&self.tree, parent);
-        queue
-            .iter()
-            .take(holding)
-            .any(|(path, node)| rule.token(path, node.czxid, node.owner.session()) == Some(token))
+        queue.iter().take(holding).any(|(path, node)| {
+            // A znode does not show a token that its client has read from the parent.
+            let read = cx.observer::<QueueObserver>().grant_of(lock, path).and_then(|own| own.1);
+            [rule.token(path, node.czxid, node.owner.session()), read].contains(&Some(token))
+        })
     }
 
     pub(super) fn shown_facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {

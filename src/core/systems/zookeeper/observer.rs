@@ -1,7 +1,7 @@
 //! An omniscient observer of the lock queues, in true creation order.
 //!
-//! No simulated process decides by this state. The first server that commits a log entry reports
-//! its effects to the judge, once.
+//! No simulated process learns from it who holds a lock. The first server that commits a log entry
+//! reports its effects to the judge, once.
 
 use std::rc::Rc;
 
@@ -101,6 +101,18 @@ impl QueueObserver {
         standing.or_else(|| self.ended.get(&(lock, path.clone())).copied())
     }
 
+    /// Records the token that a client uses for its own znode. Returns whether that is a change.
+    pub fn use_token(
+        &mut self,
+        lock: LockId,
+        (client, path): (ProcId, &Path),
+        token: Token,
+    ) -> bool {
+        let mut seats = self.of.get_mut(&lock).into_iter().flatten();
+        let seat = seats.rfind(|seat| (seat.client, &seat.path) == (client, path));
+        seat.is_some_and(|seat| seat.token.replace(token) != Some(token))
+    }
+
     /// Whether that session waited for the lock until this transaction.
     pub(super) fn waited(&self, lock: LockId, session: SessionId, until: Zxid) -> bool {
         let seats = self.of.get(&lock).into_iter().flatten();
@@ -188,7 +200,7 @@ impl QueueObserver {
                 }
             })),
             TxnOp::Close { gone, expired } => {
-                let why = if *expired { TruthEnd::Expired(now) } else { TruthEnd::Released };
+                let why = if *expired { TruthEnd::Expired(now) } else { TruthEnd::SessionEnded };
                 gone.iter().for_each(|path| said.extend(self.leave(path, |_| why)));
             }
             TxnOp::Multi(ops) if !ops.iter().any(|d| matches!(d, TxnOp::Error(_))) => {

@@ -277,7 +277,7 @@ impl Actor<Locks> for Server {
         } else if let Some(&Inquiry::Holds(lock, token)) = body.get() {
             let answer = if self.serves {
                 self.note_read_of_children(cx, &self.start.locks[usize::from(lock.0)]);
-                Inquiry::answer(body.request, token, self.holds(lock, token, self.token))
+                Inquiry::answer(body.request, token, self.holds(cx, lock, token, self.token))
             } else {
                 Body::new("out of the quorum", body.request, Inquiry::Unknown)
                     .with_token(Some(token))

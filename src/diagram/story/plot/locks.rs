@@ -205,7 +205,7 @@ impl Plot<'_> {
     fn failed_check_before(&self, id: EventId) -> Option<EventId> {
         let before = EventId(id.0.checked_sub(1)?);
         let notes = [before, id].map(|id| self.run.record.event(id).note());
-        matches!(notes, [Some(Testimony::Check(_, false)), Some(Testimony::Doubt(..))])
+        matches!(notes, [Some(Testimony::Check(_, false, _)), Some(Testimony::Doubt(..))])
             .then_some(before)
     }
 
@@ -241,7 +241,9 @@ impl Plot<'_> {
             match *note {
                 Testimony::Ask { ask, .. } => _ = last_asked.insert(event.node, ask),
                 Testimony::Count(_, _, ballot, spent, left) => self.count(id, ballot, spent, left),
-                Testimony::Check(_, holds) if checked.insert(event.node, holds) != Some(holds) => {
+                Testimony::Check(_, holds, _)
+                    if checked.insert(event.node, holds) != Some(holds) =>
+                {
                     self.mention(id);
                 }
                 Testimony::Told(_, outcome, _)

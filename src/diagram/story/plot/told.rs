@@ -146,8 +146,8 @@ fn statement(run: &Run, note: &Testimony, client: &str) -> Option<String> {
 /// The words for what a client does.
 fn deed(note: &Testimony) -> Option<&'static str> {
     Some(match note {
-        Testimony::Check(_, true) => "checks: still\u{a0}mine",
-        Testimony::Check(_, false) => "checks: expired",
+        Testimony::Check(_, true, _) => "checks: still\u{a0}mine",
+        Testimony::Check(_, false, _) => "checks: expired",
         Testimony::Answer(.., Outcome::Closed) | Testimony::Told(_, Outcome::Closed, _) => {
             "loses its connection"
         }

@@ -18,7 +18,7 @@ pub(super) struct NamedCalls {
     pub open: Vec<OpenCall>,
     /// The znodes that the client knows it has created, in the order in which it learned of them.
     pub created: Vec<Path>,
-    /// The same by lock and sequence number, which is how a program names them. If a number repeats, the first stays.
+    /// The same by lock and sequence number, which is how a program names them. If a number repeats, it means the newest.
     pub by_number: Table<(LockId, i32), Path>,
     /// The znodes of the last listing.
     pub listed: Vec<Path>,
@@ -69,7 +69,7 @@ impl NamedCalls {
     pub fn record_own_znode(&mut self, lock: LockId, path: &Path) {
         self.created.push(path.clone());
         if let Some(number) = number_of(path.name()) {
-            self.by_number.entry((lock, number)).or_insert(path.clone());
+            self.by_number.insert((lock, number), path.clone());
         }
     }
 

@@ -271,7 +271,11 @@ impl ZooKeeperClient {
         // Look up the grant that the client consumes, for testimony only.
         let grant = match cx.observer::<QueueObserver>().grant_of(lock, &znode.path) {
             Some((grant, shown)) => {
-                if let (None, Some(token)) = (shown, token) {
+                let own = (cx.me(), &znode.path);
+                if let Some(token) = token
+                    && (cx.observer::<QueueObserver>().use_token(lock, own, token)
+                        || shown.is_none())
+                {
                     // A value that the client reads itself is the grant's token from here on.
                     cx.note(Testimony::Mint(grant, token));
                 }

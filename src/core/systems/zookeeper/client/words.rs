@@ -47,7 +47,7 @@ pub(crate) const WORDS: &[OwnWord] = &[
         doc: Some(WordDoc {
             form: "exists [LOCK/]NUMBER [watch] [as LOCAL]",
             outcomes: &[Outcome::Ok, Refused, Closed],
-            about: "Looks for the znode with that number. Unless it is the client’s own or in the last listing, the client assumes the name `lock-NUMBER`. Refused: there is none of that name. The watch is set either way, and fires when that znode goes or comes.",
+            about: "Looks for the znode with that number. Unless it is the client’s own or in the last listing, the client assumes the name `lock-NUMBER`. Refused: there is none of that name. The local gets 1 if found, or else 0. The watch is set either way, and fires when that znode goes or comes.",
         }),
     },
     OwnWord {
