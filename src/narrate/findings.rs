@@ -225,7 +225,7 @@ impl Narrator<'_> {
     /// What a lost update loses: `Client B's value 90, which Client A never read`.
     pub fn overwritten(&self, event: EventId, lost: EventId) -> String {
         let note = |id: EventId| self.run.record.events.get(id.0 as usize).and_then(|e| e.note());
-        let (Some(Testimony::Accept(op, ..)), Some(Testimony::Accept(old, write, ..))) =
+        let (Some(Testimony::Accept(op, new, ..)), Some(Testimony::Accept(old, write, ..))) =
             (note(event), note(lost))
         else {
             return "a value that the writer never read".into();
@@ -234,6 +234,9 @@ impl Narrator<'_> {
         let value = shown_value(self.run, old.cell, write.value, self.now);
         if op.section.client == old.section.client && op.section <= old.section {
             return format!("{whose} own newer value {value}");
+        }
+        if new.older_read.is_some() {
+            return format!("{whose} value {value}, which is newer than the read that {who} used");
         }
         if op.section.client == old.section.client {
             let other = ordinal(old.section.number);

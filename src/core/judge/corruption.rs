@@ -109,17 +109,35 @@ impl History {
         }
     }
 
-    /// Takes back a section's read. The graph cannot drop an edge, so it is built again.
+    /// Takes back a section's read.
     pub(super) fn forget_read(&mut self, section: Section, cell: CellId, version: u32) {
         let whole = self.sections.get(&section.by_age()).map(|rounds| rounds.0);
         let both = whole.zip(self.cells.get(&cell));
         if !both.is_some_and(|(whole, cell)| cell.reads.contains(&(whole, version))) {
             return;
         }
-        let forgotten = (section, cell, Effect::Read(version));
+        self.forget_reads(section, 0, &|read| read == (cell, version));
+    }
+
+    /// Takes back the reads that a section has made since its last write.
+    pub(super) fn forget_unused_reads(&mut self, section: Section) {
+        let last_write = self.log.iter().rposition(|(own, access)| {
+            *own == section && matches!(access, Some((_, Effect::Write { .. }, _)))
+        });
+        self.forget_reads(section, last_write.unwrap_or(0), &|_| true);
+    }
+
+    /// The graph cannot drop an edge, so it is built again.
+    fn forget_reads(&mut self, of: Section, since: usize, picks: &dyn Fn((CellId, u32)) -> bool) {
+        let forgotten = self.log.extract_if(since.., |(section, access)| match *access {
+            Some((cell, Effect::Read(version), _)) => *section == of && picks((cell, version)),
+            _ => false,
+        });
+        if forgotten.count() == 0 {
+            return;
+        }
         for (section, access) in std::mem::take(self).log {
             match access {
-                Some((cell, effect, _)) if (section, cell, effect) == forgotten => {}
                 Some((cell, effect, event)) => _ = self.add(section, cell, effect, event),
                 None => self.end_round(section),
             }

@@ -125,7 +125,10 @@ impl ReadSets {
         let Some(state) = self.clients.get_mut(&client) else { return Vec::new() };
         let mut from = write.from;
         for (_, cells) in state.decided.iter_mut().filter(|d| d.0 == task) {
-            from.join(std::mem::take(cells));
+            // A condition that tests a cell again replaces what the rejection told about it.
+            for cell in std::mem::take(cells).iter().filter(|cell| !write.tests.has(*cell)) {
+                from.join(Cells::one(cell));
+            }
         }
         let latest = |cell: CellId| {
             let of = |k: &&LastRead| k.cell == cell;

@@ -24,6 +24,8 @@ pub(super) struct SectionState {
     /// The tables in which the section only records what it has done.
     pub records: Targets,
     pub in_flight: u32,
+    /// Its last write was rejected and can be tried again, and it has not read since.
+    pub awaits_retry: bool,
     /// The accesses of the present round whose repetition begins the next.
     pub openers: Vec<Access>,
     pub round: u32,

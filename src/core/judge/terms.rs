@@ -215,7 +215,7 @@ pub struct Operation {
 }
 
 /// One logical write of a section. Duplicates and retries share its number.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub struct Write {
     /// Which of the section's writes, from 0, in the order of first sending.
     pub number: u32,
@@ -225,12 +225,23 @@ pub struct Write {
     pub more: bool,
     /// Whether the program reads the cell and writes it again, if it gets no answer.
     pub retry: Retry,
+    /// The program can try it again after a rejection, before it writes anything else.
+    pub retries_rejection: bool,
+    /// The version of its cell that its value was computed from, if the client has read another since.
+    pub older_read: Option<u32>,
     /// The tables and queues that the section still has to write.
     pub then: Targets,
     /// The cells that its value and its condition were computed from.
     pub from: Cells,
     /// The cells that the resource reads to evaluate the write's condition.
     pub tests: Cells,
+}
+
+impl Write {
+    /// All that its section still has to write.
+    pub(crate) fn to_come(self) -> Targets {
+        self.then.with(if self.more { Targets::CELLS } else { Targets::NONE })
+    }
 }
 
 /// Whether a program comes back to a write that got no answer, or whose commit got none.

@@ -49,6 +49,7 @@ mod stored;
 mod system;
 mod vocabulary;
 mod wording;
+mod writes_ahead;
 pub mod zookeeper;
 
 pub use admin::{AdminCommand, lock_to_delete, report_deletion};

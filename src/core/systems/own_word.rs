@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use super::message::Content;
 use super::vocabulary::Vocabulary;
+use super::writes_ahead::WritesAhead;
 use crate::judge::{Ask, LockId, Targets};
 use crate::sim::{Expr, LineError, LocalNames, Outcome, Scanner};
 
@@ -57,7 +58,7 @@ pub struct OwnOp {
 pub struct WorkRole {
     pub(crate) writes: Targets,
     /// What the program writes next in the same section, and afterwards in any section.
-    pub(crate) then: Targets,
+    pub(crate) then: WritesAhead,
     pub(crate) later: Targets,
     /// The program branches on whether this write was made.
     pub(crate) is_checked: bool,

@@ -309,6 +309,8 @@ fn an_ignored_unique_violation_is_a_write_never_applied() {
         .expect("verdict Write never applied");
     for meant in [
         &format!("{insert}; if not ok goto out; out:"),
+        &format!("{insert}; if rowcount == 0 stop"),
+        &format!("{insert}; let n = rowcount; if n == 0 stop"),
         &format!("begin; {insert}; commit; if rejected goto out; out:"),
         &format!("{insert} on conflict do nothing"),
         "insert into payments set id = 7, amount = 1",

@@ -5,7 +5,7 @@ use lockscope_core::judge::{CellId, Testimony, Verdict};
 use lockscope_core::run::Run;
 use lockscope_core::sim::ProcId;
 
-use crate::support::{Case, Draws, replaying, seeds};
+use crate::support::{Case, Draws, lines, replaying, seeds};
 
 fn harm(v: &Verdict) -> (u64, u64) {
     (v.lost_updates, v.corruption)
@@ -327,4 +327,97 @@ fn a_task_that_only_writes_begins_a_round_when_it_writes_a_cell_again() {
     let takes_back = "read x; write x = x + 1; sleep 2s; write x = x";
     beside(takes_back, copies).expect("verdict Cannot tell");
     beside(takes_back, copies).at_end("y == x").expect("verdict Inconsistent data");
+}
+
+#[test]
+fn a_rejected_write_is_made_once_its_retry_is_accepted() {
+    let (adds, add) = ("sleep 2s; write x = x + 1 where version", "read x; write x = x + 1");
+    for program in [
+        format!("write y = 1; loop; read x; {adds}; until ok"),
+        format!("job m; write y = 1; loop; read x; {adds}; until ok; read x; write y = x"),
+        format!("acquire; write y = 1; loop; read x; {adds}; until ok; release"),
+        format!("write y = 1; read x; loop; {adds}; if ok break; read x; end"),
+        "acquire; write y = 1; loop; write x = 2 where x == 1; sleep 1s; until ok; release".into(),
+        "loop; write y = 2 where x == 1; sleep 1s; until ok".into(),
+    ] {
+        beside(&program, add).expect("verdict Safe");
+    }
+    let both = "write z = 1; write x = 1";
+    beside(&format!("write y = 1; loop; read x; read z; {adds}; until ok"), both)
+        .expect("verdict Safe");
+    let keeps_z =
+        "write y = 1; read z; loop; read x; sleep 2s; write x = z where version; until ok";
+    beside(keeps_z, both).at_end("x == z").expect("corruption == 1");
+    for no_retry in [
+        format!("write y = 1; repeat 2; read x; {adds}; end"),
+        format!("loop; read x; read y; write y = y + 1; {adds}; until ok"),
+    ] {
+        beside(&no_retry, add).expect("torn_sections == 1");
+    }
+}
+
+#[test]
+fn a_second_read_does_not_excuse_a_write_from_the_first() {
+    let add = "acquire; read x; write x = x + 1; release";
+    for program in [
+        "read x as old; sleep 3s; read x; write x = old + 1",
+        "read x; let old = x; sleep 3s; repeat 2; read x; end; write x = old + 1 where version",
+        "acquire; read x as a; release; sleep 3s; acquire; read x; write x = a + 1; release",
+    ] {
+        beside(program, add).expect("verdict Lost update");
+        let said = lockscope_narrate::headline(&beside(program, add).run()).rest;
+        assert!(said.contains("newer than the read that Client A used"), "{said}");
+    }
+    for program in [
+        "read x as old; sleep 3s; read x; write x = x + old + 1",
+        "read x; sleep 3s; if x == 0; read x; end; write x = x + 1",
+        "sleep 3s; read x as old; write x = old + 1; read x; write x = old",
+    ] {
+        beside(program, add).expect("verdict Safe");
+    }
+}
+
+#[test]
+fn the_locals_decide_whether_a_write_is_still_to_come() {
+    let torn = |rest: &str| {
+        let case = beside(&format!("read z; write x = 1; sleep 3s; {rest}"), "read z");
+        case.edits("at 2s kill client-a").verdict().torn_sections
+    };
+    assert_eq!(torn("if z == 1; sleep 1s; else; write y = 1; end"), 1);
+    assert_eq!(torn("if not ok; stop; else; write y = 1; end"), 1);
+    assert_eq!(torn("let z = 1; if z == 1; write y = 1; end"), 1);
+    assert_eq!(torn("if z == 1; write y = 1; end"), 0);
+    assert_eq!(torn("if rejected; write y = 1; end"), 0);
+}
+
+#[test]
+fn a_write_in_any_branch_performs_a_job() {
+    two("job m; read y; if y == 1; sleep 1s; else; write y = 1; end").expect("verdict Safe");
+    two("read y; job m; if y == 0; write y = 1; end").expect("verdict Safe");
+}
+
+#[test]
+fn a_transaction_outlasts_a_failed_condition() {
+    let case = |rest: &str| {
+        beside(&format!("begin; write x = 1 where x == 3; {rest}"), "read z").system("postgres")
+    };
+    case("write y = 1; read y; write z = 1; read y; write x = 2; commit")
+        .at_end("done == 1")
+        .expect("verdict Safe");
+    case("commit; repeat 2; read y; write y = y + 1; end")
+        .at_end("done == 2")
+        .expect("verdict Safe");
+}
+
+#[test]
+fn a_crash_after_the_undo_leaves_a_section_reverted() {
+    let case = |undo: &str| {
+        let mut case = beside("acquire; write x = 1; sleep 12s; renew; write y = 1", "read z");
+        let client = case.scenario.clients.get_mut("client-a").unwrap();
+        client.on.insert("undo".into(), lines(undo));
+        case.set("renew.failure", "stop-and-undo").at_end("done == 0").edits("at 14s kill client-a")
+    };
+    case("write x = 0; sleep 5s").expect("final_broken == 0 and torn_sections == 0");
+    case("sleep 5s; write x = 0").expect("torn_sections == 1");
+    case("write z = 0; sleep 5s; write x = 0").expect("torn_sections == 1");
 }

@@ -191,15 +191,7 @@ fn rare_events(grant: Grant) -> Vec<What<Testimony>> {
         token: Some(Token(41)),
         claims: false,
     };
-    let write = Write {
-        then: Default::default(),
-        number: 0,
-        value: 90,
-        more: false,
-        retry: Default::default(),
-        from: Default::default(),
-        tests: Default::default(),
-    };
+    let write = Write { value: 90, ..Write::default() };
     let (client, ballot) = (ProcId(0), Ballot::of([Some(true), Some(true), None].into_iter()));
     let seats = |holds: &[bool]| {
         let seat = |(number, holds): (usize, &bool)| {

@@ -36,6 +36,13 @@ impl Judge {
             .then(|| last.map_or(basis.read, |last| last.0))
     }
 
+    /// The write that a write replaces, if that came after the older of two reads and the value is from
+    /// the older one.
+    pub(super) fn missed_by_older_read(&self, op: &Operation, write: &Write) -> Option<EventId> {
+        let (event, section, _) = self.history.writes_after(op.cell, write.older_read?).next()?;
+        (!section.shares_task_with(op.section)).then_some(event)
+    }
+
     /// The version of an outdated read whose value is back, if the write's condition tests that cell.
     /// The write then does just what it would after a new read.
     pub(super) fn confirmed(&self, op: &Operation, write: &Write, basis: Basis) -> Option<u32> {

@@ -97,10 +97,11 @@ impl Judge {
         let ordinal = ordinal.map_or(0, |g| g.ordinal);
         let effect = Effect::Write { number: write.number, ordinal, value: write.value };
         let confirmed = outdated.and(basis).and_then(|basis| self.confirmed(op, write, basis));
+        let missed = self.missed_by_older_read(op, write);
         let relied = self.rely(id, op, write, confirmed);
         let ruling = self.history.add(op.section, op.cell, effect, id);
         let cycle = ruling.cycle.or(relied);
-        let outdated = outdated.filter(|_| confirmed.is_none() || cycle.is_some());
+        let outdated = outdated.filter(|_| confirmed.is_none() || cycle.is_some()).or(missed);
         self.memory.wrote(op, version);
         if let Some(lost) = ruling.lost.or(outdated).or_else(|| self.overtaken(op)) {
             self.lost_update(id, lost);
@@ -144,6 +145,10 @@ impl Judge {
             Rejection::Unmet(Unmet::Cells) => write.map_or(Cells::default(), |w| w.0.tests),
             _ => Cells::default(),
         };
+        if let Some((write, _)) = write.filter(|write| write.0.retries_rejection) {
+            self.sections.state(op.section).awaits_retry = true;
+            self.behind.remove(&(op.section, write.number));
+        }
         let is_declined = matches!(why, Rejection::Unmet(Unmet::Cells | Unmet::Fresh));
         if write.is_some_and(|write| !is_declined || self.is_update(op, &write.0)) {
             self.progress.rejected(op.section.client, at, is_declined);
@@ -226,8 +231,11 @@ impl Judge {
         if !is_retry {
             self.track_round(op.section, Access::Write(op.cell));
         }
-        let cells = if write.more { Targets::CELLS } else { Targets::NONE };
-        self.sent(op.section, write.number, [Targets::CELLS, write.then.with(cells)]);
+        self.sections.state(op.section).awaits_retry = false;
+        if is_retry && write.retries_rejection {
+            self.tasks.of(op.section).failed_attempt = None;
+        }
+        self.sent(op.section, write.number, [Targets::CELLS, write.to_come()]);
         let behind = self.memory.behind(op, write);
         self.behind.entry((op.section, write.number)).or_insert(behind);
         if let Some(msg) = msg {
@@ -274,6 +282,13 @@ impl Judge {
         let Some((op, version, value)) = self.serves.remove(&served) else {
             return;
         };
+        // The reads of a rejected attempt count only if they carry over to its retry.
+        if std::mem::take(&mut self.sections.state(op.section).awaits_retry) {
+            self.sections.state(op.section).first_looks = Default::default();
+            self.history.forget_unused_reads(op.section);
+            self.memory.refused(op.section, true);
+            self.memory.end_round(op.section);
+        }
         self.memory.read(&op, version);
         self.memory.set_basis(
             op.section,

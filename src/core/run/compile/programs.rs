@@ -48,6 +48,7 @@ impl Builder<'_> {
         for (tasks, _) in &mut programs {
             if let (Some(locks), Some(tasks)) = (&hand_made, Rc::get_mut(tasks)) {
                 tasks.iter_mut().for_each(|task| locks.link(&mut task.lines));
+                link_writes(tasks);
             }
             let mut lines = tasks.iter().flat_map(|task| &task.lines);
             names.single_tries.push(lines.find_map(|line| match &line.instr {
@@ -166,7 +167,7 @@ impl Builder<'_> {
                 self.report((id, client), (index, &source), mistake);
             }
         }
-        tasks.iter_mut().for_each(|task| link_writes(&mut task.lines));
+        link_writes(&mut tasks);
         link_guards(&mut tasks);
         link_origins(&mut tasks, locals.locals.len(), vocabulary.cells.len());
         (tasks, texts, locals)

@@ -7,8 +7,8 @@ use crate::systems::resource::{Reply, Request};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum CallKind {
-    Read { place: usize },
-    Write { number: u32 },
+    Read { place: usize, line: u64 },
+    Write { number: u32, insists: bool },
     Claim,
 }
 
@@ -48,14 +48,18 @@ impl ClientCx<'_, '_> {
             _ => Testimony::Told(op.section, outcome, unread),
         });
         match (reply, kind) {
-            (Reply::Value(value, version, _), CallKind::Read { place }) => {
+            (Reply::Value(value, version, _), CallKind::Read { place, line }) => {
+                self.state.work.note_read(line, op.cell, Some((version, value)));
                 self.set_local(place, value);
                 self.state.work.know(op.section, op.cell, version, true);
             }
             (Reply::Accepted(version), _) => {
                 self.state.work.know(op.section, op.cell, version, false);
             }
-            (Reply::Rejected(why), CallKind::Write { number }) => {
+            (Reply::Rejected(why), CallKind::Write { number, insists }) => {
+                if insists {
+                    self.state.work.expect_retry(op.section, number);
+                }
                 let outdated =
                     matches!(why, Rejection::Version | Rejection::Unread | Rejection::Unmet(_));
                 self.state.work.refused(self.sim, op.section, number, outdated);
@@ -71,8 +75,8 @@ impl ClientCx<'_, '_> {
 
     /// Ends a call that got an error or no reply.
     pub fn cell_failed(&mut self, CellCall { task, op, kind, .. }: CellCall, outcome: Outcome) {
-        if let CallKind::Write { number } = kind {
-            self.state.work.unanswered(op.section, number);
+        if let CallKind::Write { number, .. } = kind {
+            self.state.work.expect_retry(op.section, number);
         }
         let unread = self.unread(op, kind);
         self.note(Testimony::Told(op.section, outcome, unread));
@@ -81,7 +85,7 @@ impl ClientCx<'_, '_> {
 
     /// What the program takes for the cell's value if a read fails.
     fn unread(&self, op: Operation, kind: CallKind) -> Option<(CellId, i64)> {
-        let CallKind::Read { place } = kind else { return None };
+        let CallKind::Read { place, .. } = kind else { return None };
         Some((op.cell, self.locals()[place]))
     }
 }

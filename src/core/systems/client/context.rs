@@ -173,8 +173,9 @@ impl<'a, 'w> ClientCx<'a, 'w> {
     /// Numbers a write to a table or a queue. A retry has the same line and the same `content`.
     pub(crate) fn attempt(&mut self, task: usize, role: &WorkRole, content: i64) -> Attempt {
         let section = self.section_of_statement(task, role, OperationKind::Write);
-        let number = self.state.work.number(section, (task, self.sim.pc(task)), None, content);
-        let WorkRole { writes: target, then, later, is_checked, retry, .. } = *role;
+        let (site, then) = ((task, self.sim.pc(task)), role.then.with(self.sim.locals()));
+        let number = self.state.work.number(section, site, None, content, then);
+        let WorkRole { writes: target, later, is_checked, retry, .. } = *role;
         Attempt { section, number, target, then, later, is_checked, retry }
     }
 
@@ -193,7 +194,7 @@ impl<'a, 'w> ClientCx<'a, 'w> {
 
     /// That write got no answer.
     pub(crate) fn unanswered(&mut self, attempt: Attempt) {
-        self.state.work.unanswered(attempt.section, attempt.number);
+        self.state.work.expect_retry(attempt.section, attempt.number);
     }
 
     /// Begins a section that continues through grants and repeated reads.

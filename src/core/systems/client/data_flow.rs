@@ -7,17 +7,39 @@ use crate::judge::Cells;
 use crate::sim::{Expr, Instr, Line, Task};
 use crate::systems::resource::Condition;
 
-/// For each local of a client, the cells that it depends on.
-type Origins = Vec<Cells>;
+/// The cells that a value depends on, and the lines that read them.
+#[derive(Clone, Copy, Default, PartialEq)]
+struct Origin {
+    cells: Cells,
+    reads: u64,
+}
+
+impl Origin {
+    /// Returns true if anything was new.
+    fn join(&mut self, more: Origin) -> bool {
+        let before = *self;
+        self.cells.join(more.cells);
+        self.reads |= more.reads;
+        *self != before
+    }
+}
+
+/// The origin of each local of a client.
+type Origins = Vec<Origin>;
+
+/// A line's place in a set of lines. Lines that share one can only make a value seem newer.
+pub(super) fn line_bit(pc: usize) -> u64 {
+    1 << (pc % 64)
+}
 
 /// Annotates each write with its source cells, over all paths through one client's programs.
 pub fn link_origins(tasks: &mut [Task<Op>], locals: usize, cells: usize) {
     // Tasks share their locals. Each task starts with the origins that the others may have stored.
-    let mut put: Vec<Origins> = vec![vec![Cells::default(); locals]; tasks.len()];
+    let mut put: Vec<Origins> = vec![vec![Origin::default(); locals]; tasks.len()];
     loop {
         let before = put.clone();
         for (index, task) in tasks.iter_mut().enumerate() {
-            let mut first = vec![Cells::default(); locals];
+            let mut first = vec![Origin::default(); locals];
             for others in put.iter().enumerate().filter(|p| p.0 != index).map(|p| p.1) {
                 join(&mut first, others);
             }
@@ -32,7 +54,7 @@ pub fn link_origins(tasks: &mut [Task<Op>], locals: usize, cells: usize) {
 /// Analyses one program to a fixed point. Returns the origins that its own lines store in the
 /// locals.
 fn walk(lines: &mut [Line<Op>], first: Origins, cells: usize) -> Origins {
-    let mut put = vec![Cells::default(); first.len()];
+    let mut put = vec![Origin::default(); first.len()];
     let mut at: Vec<Option<Origins>> = vec![None; lines.len() + 1];
     at[0] = Some(first);
     let mut new = true;
@@ -46,20 +68,20 @@ fn walk(lines: &mut [Line<Op>], first: Origins, cells: usize) -> Origins {
                     put[*place].join(now[*place]);
                 }
                 Instr::Call(Op::Read { cell, place, .. }) => {
-                    now[*place] = Cells::one(*cell);
+                    now[*place] = Origin { cells: Cells::one(*cell), reads: line_bit(pc) };
                     put[*place].join(now[*place]);
                 }
-                Instr::Call(Op::Write { value, condition, from, .. }) => {
-                    *from = of(value, 0, &now);
+                Instr::Call(Op::Write { value, condition, template, reads, .. }) => {
+                    Origin { cells: template.from, reads: *reads } = of(value, 0, &now);
                     if let Some(Condition::Cells(expr)) = condition.as_deref() {
-                        from.join(of(expr, cells, &now));
+                        template.from.join(of(expr, cells, &now).cells);
                     }
                 }
                 Instr::Call(Op::Own(_, own)) => {
-                    own.sets.iter().for_each(|place| now[*place] = Cells::default());
+                    own.sets.iter().for_each(|place| now[*place] = Origin::default());
                 }
                 Instr::Random(place) | Instr::Call(Op::Acquire { token: Some(place), .. }) => {
-                    now[*place] = Cells::default()
+                    now[*place] = Origin::default()
                 }
                 Instr::If(_, to) | Instr::OnOutcome(.., to) => next[1] = Some(*to),
                 Instr::Repeat { end, .. } => next[1] = Some(*end + 1),
@@ -79,15 +101,15 @@ fn walk(lines: &mut [Line<Op>], first: Origins, cells: usize) -> Origins {
     put
 }
 
-/// The source cells of the locals in an expression. Indices below `first_local` are not locals.
-fn of(expr: &Expr, first_local: usize, now: &Origins) -> Cells {
-    let mut cells = Cells::default();
+/// The origin of the locals in an expression. Indices below `first_local` are not locals.
+fn of(expr: &Expr, first_local: usize, now: &Origins) -> Origin {
+    let mut all = Origin::default();
     expr.places(&mut |place| {
         if let Some(origin) = place.checked_sub(first_local).and_then(|p| now.get(p)) {
-            cells.join(*origin);
+            all.join(*origin);
         }
     });
-    cells
+    all
 }
 
 /// Merges the origins from another path. Returns true if anything changed.

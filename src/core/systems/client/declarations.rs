@@ -3,7 +3,6 @@
 //! They send nothing. The judge and the pictures take them in place of a guess at the program's purpose.
 
 use super::operations::{Declaration, Op};
-use super::paths::link_writes;
 use crate::judge::{Ask, LockId, Mode};
 use crate::sim::{Instr, Line, Table, Task};
 use crate::systems::{KeyUse, OwnOp};
@@ -126,7 +125,6 @@ impl HandMadeLocks {
                 own.role.tries = Some(lock);
             }
         }
-        link_writes(lines);
     }
 
     fn mark(&self, own: &mut OwnOp) {

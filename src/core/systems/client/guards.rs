@@ -44,7 +44,7 @@ fn guards(lines: &[Line<Op>], pc: usize) -> Option<Vec<Expr>> {
     Some(found)
 }
 
-fn sets(line: &Line<Op>, local: usize) -> bool {
+pub(super) fn sets(line: &Line<Op>, local: usize) -> bool {
     match &line.instr {
         Instr::Let(place, _)
         | Instr::Random(place)

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::judge::{CellId, Cells, LockId, Mode, Targets};
+use crate::judge::{CellId, LockId, Mode, Write};
 use crate::sim::{Expr, LineError, LocalNames, Micros, Scanner, local_name};
 use crate::systems::resource::Condition;
+use crate::systems::writes_ahead::WritesAhead;
 use crate::systems::{OwnOp, OwnWord, Vocabulary};
 
 /// An instruction of a client program, other than control flow.
@@ -55,13 +56,11 @@ pub enum Op {
         /// The write's condition on the cells. Indices past the cells refer to the client's locals.
         condition: Option<Rc<Condition>>,
         within: Option<Micros>,
-        /// Another write to a cell follows before the section ends.
-        more: bool,
-        retry: crate::judge::Retry,
-        /// The tables and queues that the section writes afterwards.
-        then: Targets,
-        /// The cells that the client read to compute this write.
-        from: Cells,
+        /// What the judge is told about it, as far as that is the same every time.
+        template: Write,
+        then: WritesAhead,
+        /// The lines whose reads can be behind its value, each as a `line_bit`.
+        reads: u64,
     },
     Claim {
         lock: LockId,
@@ -243,10 +242,9 @@ fn parse_write(
         _ if s.accept("where") => Some(condition(s, names, vocabulary, cell)?),
         _ => None,
     };
-    let (condition, from) = (condition.map(Rc::new), Cells::default());
-    let (more, then, within) = (false, Targets::NONE, within(s)?);
-    let retry = crate::judge::Retry::Never;
-    Ok(Op::Write { cell, lock, value, fence, condition, within, more, retry, then, from })
+    let (condition, within) = (condition.map(Rc::new), within(s)?);
+    let (template, then, reads) = Default::default();
+    Ok(Op::Write { cell, lock, value, fence, condition, within, template, then, reads })
 }
 
 fn parse_job(

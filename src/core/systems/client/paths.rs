@@ -1,8 +1,10 @@
 //! Follows a program's control flow, to tell the judge what a task means to do next.
 
+use super::guards::sets;
 use super::operations::{Declaration, Op};
 use crate::judge::{Access, Ask, CellId, LockId, Retry, Targets};
-use crate::sim::{Instr, Line, Outcome, Set, Task};
+use crate::sim::{Expr, Instr, Line, Outcome, Set, Task};
+use crate::systems::writes_ahead::WritesAhead;
 use crate::systems::{OwnOp, Source};
 
 /// Which ways a walk takes at a branch.
@@ -241,26 +243,42 @@ pub(crate) fn cells_read_twice(lines: &[Line<Op>]) -> Vec<CellId> {
     reads.iter().filter(outlasts).map(|read| read.1).collect()
 }
 
-/// Whether a write without an answer leads back to itself, on a way that does not first join that of
-/// a success. A write to a cell must read that cell again on the way.
-fn retry(lines: &[Line<Op>], pc: usize) -> Retry {
+/// Whether a call with this outcome leads to a goal, on a way that does not first join that of a
+/// success, or pass a line at which `stops` holds.
+fn leads_to(
+    lines: &[Line<Op>],
+    (call, outcome): (usize, Outcome),
+    is_goal: &dyn Fn(usize) -> bool,
+    stops: &dyn Fn(usize) -> bool,
+) -> bool {
     let instr = |at: usize| lines.get(at).map(|line| &line.instr);
     let is_call =
         |at| instr(at).is_none_or(|own| matches!(own, Instr::Call(op) if !op.is_declaration()));
-    let is_goal = |at| match (instr(pc), instr(at)) {
-        (Some(Instr::Call(Op::Write { cell, .. })), other) => {
-            matches!(other, Some(Instr::Call(Op::Read { cell: own, .. })) if own == cell)
-        }
-        _ => at == pc,
-    };
-    let comes_back = |at: usize| {
+    walk(lines, call + 1, Ways::All, &is_call).into_iter().any(|at| {
         let Some(&Instr::OnOutcome(tested, negated, to)) = instr(at) else { return false };
         let after = |outcome| if (tested == outcome) != negated { to } else { at + 1 };
-        let is_over = |next| next == pc && !is_goal(pc) || next == after(Outcome::Ok);
-        walk(lines, after(Outcome::Timeout), Ways::All, &is_over).into_iter().any(is_goal)
+        let is_over = |next| stops(next) && !is_goal(next) || next == after(Outcome::Ok);
+        walk(lines, after(outcome), Ways::All, &is_over).into_iter().any(is_goal)
+    })
+}
+
+/// Whether the rejection of a write to a cell can make that cell the section's next target.
+fn retries_rejection(lines: &[Line<Op>], ends: &[bool], pc: usize) -> bool {
+    let is_goal = |at: usize| lines.get(at).and_then(access) == access(&lines[pc]);
+    let stops = |at: usize| {
+        lines.get(at).is_none_or(|line| ends[at] || target(&line.instr) != Targets::NONE)
     };
-    let is_tested =
-        |call: usize| walk(lines, call + 1, Ways::All, &is_call).into_iter().any(comes_back);
+    access(&lines[pc]).is_some() && leads_to(lines, (pc, Outcome::Rejected), &is_goal, &stops)
+}
+
+/// Whether a write without an answer leads back to itself. A write to a cell must read that cell
+/// again on the way.
+fn retry(lines: &[Line<Op>], pc: usize) -> Retry {
+    let is_goal = |at: usize| match access(&lines[pc]) {
+        Some(Access::Write(cell)) => lines.get(at).and_then(access) == Some(Access::Read(cell)),
+        _ => at == pc,
+    };
+    let is_tested = |call| leads_to(lines, (call, Outcome::Timeout), &is_goal, &|at| at == pc);
     match is_tested(pc) || commit_of(lines, pc).is_some_and(is_tested) {
         false => Retry::Never,
         true if is_repeated_work(lines, pc) => Retry::OrNextRound,
@@ -286,8 +304,28 @@ pub(crate) fn target(instr: &Instr<Op>) -> Targets {
 ///
 /// The judge needs this to see that a crash between two writes tore the section. The mark also
 /// tells whether a job takes effect through a write.
-pub fn link_writes(lines: &mut [Line<Op>]) {
+pub fn link_writes(tasks: &mut [Task<Op>]) {
+    for index in 0..tasks.len() {
+        let mut lines = std::mem::take(&mut tasks[index].lines);
+        let others = || tasks.iter().flat_map(|task| &task.lines);
+        link_task(&mut lines, &|local| others().any(|line| sets(line, local)));
+        tasks[index].lines = lines;
+    }
+}
+
+/// `is_shared` tells the locals that another task sets.
+fn link_task(lines: &mut [Line<Op>], is_shared: &dyn Fn(usize) -> bool) {
     let (ends, polls) = (section_ends(lines), lines.iter().any(|line| is_poll(&line.instr)));
+    let onward = Vec::from_iter((0..lines.len()).map(|pc| onward(lines, pc)));
+    let writes = Vec::from_iter(lines.iter().map(|line| match line.instr {
+        Instr::Spawn(_) if polls => Targets::TASK,
+        _ => target(&line.instr),
+    }));
+    let written = |way: Vec<usize>| {
+        way.into_iter()
+            .filter_map(|at| writes.get(at))
+            .fold(Targets::NONE, |all, one| all.with(*one))
+    };
     for pc in 0..lines.len() {
         if matches!(&lines[pc].instr, Instr::Call(Op::Own(_, own)) if own.role.table.is_some()) {
             let is_kept = is_kept_statement(lines, pc);
@@ -295,36 +333,95 @@ pub fn link_writes(lines: &mut [Line<Op>]) {
                 own.role.is_kept = is_kept;
             }
         }
-        let is_job = matches!(lines[pc].instr, Instr::Call(Op::Job { .. }));
-        if !is_job && target(&lines[pc].instr) == Targets::NONE {
+        let is_job = |at: usize| matches!(lines[at].instr, Instr::Call(Op::Job { .. }));
+        let (mut ahead, is_over) =
+            (WritesAhead::default(), |at: usize| ends.get(at) != Some(&false));
+        if is_job(pc) {
+            // A job that is named just before a transaction belongs to it.
+            let (start, stops) = (after_begin(lines, pc + 1), |at| is_over(at) || is_job(at));
+            let way = way_ahead(lines, &onward, start, &stops, &|_| None);
+            ahead.targets.push(written(way).without(Targets::TASK));
+        } else if target(&lines[pc].instr) != Targets::NONE {
+            let fixed = fixed_tests(lines, pc, &is_over, is_shared);
+            for truths in 0..1 << fixed.len() {
+                let bit = |at| fixed.iter().position(|test| test.0 == at);
+                let jumps = |at| Some(bit(at).is_some_and(|bit| truths >> bit & 1 == 1));
+                ahead.targets.push(written(way_ahead(lines, &onward, pc + 1, &is_over, &jumps)));
+            }
+            ahead.tests.extend(fixed.into_iter().map(|test| test.1));
+        } else {
             continue;
         }
-        // A job that is named just before a transaction belongs to it.
-        let start = if is_job { after_begin(lines, pc + 1) } else { pc + 1 };
-        let (mut next, mut later, mut is_over) = (Targets::NONE, Targets::NONE, false);
-        for at in reachable(lines, start, Ways::Usual).into_iter().filter(|at| *at < lines.len()) {
-            let line = &lines[at];
-            is_over |= ends[at];
-            is_over |= is_job && matches!(line.instr, Instr::Call(Op::Job { .. }));
-            let hands_on = polls && !is_job && matches!(line.instr, Instr::Spawn(_));
-            later = later.with(if hands_on { Targets::TASK } else { target(&line.instr) });
-            next = if is_over { next } else { later };
-        }
-        let (cell, beyond_cells) =
-            (another_write(lines, &ends, start, is_job), next.without(Targets::CELLS));
+        let later = written(reachable(lines, pc + 1, Ways::Usual));
         let (is_checked, again) = (is_checked(lines, pc), retry(lines, pc));
+        let insists = retries_rejection(lines, &ends, pc);
         match &mut lines[pc].instr {
-            Instr::Call(Op::Write { more, then, retry, .. }) => {
-                (*more, *then, *retry) = (cell, beyond_cells, again);
+            Instr::Call(Op::Write { then, template, .. }) => {
+                (*then, template.retry, template.retries_rejection) = (ahead, again, insists);
             }
-            Instr::Call(Op::Job { writes, .. }) => *writes = cell || beyond_cells != Targets::NONE,
+            Instr::Call(Op::Job { writes, .. }) => *writes = ahead.targets != [Targets::NONE],
             Instr::Call(Op::Own(_, OwnOp { role, .. })) => {
                 (role.then, role.later, role.is_checked, role.retry) =
-                    (next, later, is_checked, again);
+                    (ahead, later, is_checked, again);
             }
             _ => {}
         }
     }
+}
+
+/// The first branches after a line that the locals at that line decide, with their conditions.
+fn fixed_tests(
+    lines: &[Line<Op>],
+    pc: usize,
+    stops: &dyn Fn(usize) -> bool,
+    is_shared: &dyn Fn(usize) -> bool,
+) -> Vec<(usize, Expr)> {
+    let rest = walk(lines, pc, Ways::All, &|at| at != pc && stops(at));
+    let varies = |local| is_shared(local) || rest.iter().any(|at| sets(&lines[*at], local));
+    let fixed = (pc..lines.len()).filter_map(|at| match &lines[at].instr {
+        Instr::If(test, _) if rest.contains(&at) && !test.has_place(&varies) => {
+            Some((at, test.clone()))
+        }
+        _ => None,
+    });
+    fixed.take(WritesAhead::MOST_TESTS).collect()
+}
+
+/// The line after this one if every call succeeds, no expression holds, and each loop that can end does.
+fn onward(lines: &[Line<Op>], pc: usize) -> Option<usize> {
+    let to = match lines[pc].instr {
+        Instr::Goto(to) | Instr::Again(to) => to,
+        Instr::OnOutcome(outcome, negated, to) if (outcome == Outcome::Ok) != negated => to,
+        Instr::Break { end, .. } => end + 1,
+        _ => pc + 1,
+    };
+    let can_end = || reachable(lines, to, Ways::Successful).contains(&(pc + 1));
+    if to > pc { Some(to) } else { can_end().then_some(pc + 1) }
+}
+
+/// The lines that follow by [`onward`] and by forward branches. A branch goes both ways unless `jumps`
+/// decides it.
+fn way_ahead(
+    lines: &[Line<Op>],
+    onward: &[Option<usize>],
+    start: usize,
+    stops: &dyn Fn(usize) -> bool,
+    jumps: &dyn Fn(usize) -> Option<bool>,
+) -> Vec<usize> {
+    let (mut found, mut open) = (Vec::new(), vec![start]);
+    while let Some(pc) = open.iter().copied().min() {
+        open.retain(|at| *at != pc);
+        if stops(pc) {
+            continue;
+        }
+        found.push(pc);
+        match (&lines[pc].instr, jumps(pc)) {
+            (&Instr::If(_, to), Some(true)) if to > pc => open.push(to),
+            (&Instr::If(_, to), None) if to > pc => open.extend([pc + 1, to]),
+            _ => open.extend(onward[pc]),
+        }
+    }
+    found
 }
 
 /// The line after a database's `BEGIN`, if that is the next call from `pc` on. Otherwise `pc` itself.
@@ -338,9 +435,17 @@ fn after_begin(lines: &[Line<Op>], pc: usize) -> usize {
 /// Whether the program branches on a statement's success. A failed insert also fails the rest of its
 /// transaction, so a branch on any of that counts.
 fn is_checked(lines: &[Line<Op>], pc: usize) -> bool {
-    let Instr::Call(Op::Own(verb, _)) = lines[pc].instr else { return false };
+    let Instr::Call(Op::Own(verb, ref own)) = lines[pc].instr else { return false };
+    // The locals that hold the statement's number of rows.
+    let mut counts = Vec::from_iter(own.role.rowcount);
     let (mut is_last_call, mut is_checked_later, mut has_committed) = (true, false, false);
     for line in reachable(lines, pc + 1, Ways::Usual).into_iter().filter_map(|pc| lines.get(pc)) {
+        let uses_count = |expr: &Expr| expr.has_place(&|local| counts.contains(&local));
+        match line.instr {
+            Instr::If(ref test, _) if uses_count(test) => return true,
+            Instr::Let(local, ref value) if uses_count(value) => counts.push(local),
+            _ => counts.retain(|local| !sets(line, *local)),
+        }
         match line.instr {
             Instr::OnOutcome(outcome, ..) if !outcome.unknown() && is_last_call => return true,
             Instr::OnOutcome(outcome, ..) => is_checked_later |= !outcome.unknown(),
@@ -353,19 +458,4 @@ fn is_checked(lines: &[Line<Op>], pc: usize) -> bool {
         }
     }
     is_checked_later && has_committed
-}
-
-/// Whether a write to a cell follows in the section, if the task takes no conditional branch and
-/// each loop ends. With `of_job`, the search stops at the next job, which owns the later writes.
-fn another_write(lines: &[Line<Op>], ends: &[bool], mut pc: usize, of_job: bool) -> bool {
-    while let Some(line) = lines.get(pc) {
-        pc = match &line.instr {
-            Instr::Call(Op::Write { .. }) => return true,
-            Instr::Call(Op::Job { .. }) if of_job => return false,
-            _ if ends[pc] => return false,
-            Instr::Goto(to) if *to > pc => *to,
-            _ => pc + 1,
-        };
-    }
-    false
 }

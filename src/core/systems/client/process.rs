@@ -6,11 +6,13 @@ use std::rc::Rc;
 use super::beliefs::ClientState;
 use super::cell_calls::{CallKind, CellAccess, CellCall};
 use super::context::ClientCx;
+use super::data_flow::line_bit;
 use super::library::{LockCall, LockClient};
 use super::operations::{Declaration, JobSubject, Op};
 use super::sections::OperationKind;
 use crate::judge::{
-    Ask, BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Testimony, Token, Write,
+    Ask, BeliefEnd, CellId, Cells, LockId, Mode, SectionEnd, Subject, Targets, Testimony, Token,
+    Write,
 };
 use crate::sim::insides::Insides;
 use crate::sim::{
@@ -147,15 +149,19 @@ impl Client {
         let site = (task, cx.pc(task));
         let (name, request, note, kind) = match action {
             ResourceOp::Read { place } => {
-                ("read", Request::Read(op), Testimony::Read(op), CallKind::Read { place })
+                let line = line_bit(site.1);
+                self.state.work.note_read(line, cell, None);
+                ("read", Request::Read(op), Testimony::Read(op), CallKind::Read { place, line })
             }
             ResourceOp::Write(mut write, condition) => {
                 let work = &mut self.state.work;
-                write.number = work.number(op.section, site, Some(cell), write.value);
+                write.number =
+                    work.number(op.section, site, Some(cell), write.value, write.to_come());
                 let known = work.known(op.section, cell);
                 let fresh = condition.as_deref() == Some(&Condition::Fresh);
                 let request = Request::Write(op, write, Terms { known, condition });
-                let kind = CallKind::Write { number: write.number };
+                let kind =
+                    CallKind::Write { number: write.number, insists: write.retries_rejection };
                 let name = if fresh { "insert" } else { "write" };
                 (name, request, Testimony::Write(op, write), kind)
             }
@@ -213,7 +219,10 @@ impl Client {
             _ => condition.clone(),
         });
         let tests = condition.as_ref().map_or(Cells::default(), |c| c.tests(cell.0));
-        let write = Write { value, tests, ..write };
+        // A test of the cell's value may confirm the older read.
+        let may_confirm = tests.has(cell.0) && condition.as_deref() != Some(&Condition::Version);
+        let older_read = write.older_read.filter(|_| !may_confirm);
+        let write = Write { value, tests, older_read, ..write };
         self.at_resource(cx, task, cell, within, ResourceOp::Write(write, condition))
     }
 
@@ -310,21 +319,12 @@ impl Actor<Locks> for Client {
                 *within,
                 ResourceOp::Read { place: *place },
             ),
-            &Op::Write {
-                cell,
-                lock,
-                ref value,
-                ref fence,
-                ref condition,
-                within,
-                more,
-                retry,
-                then,
-                from,
-            } => {
-                let tests = Cells::default();
-                let write = (value, Write { number: 0, value: 0, more, retry, then, from, tests });
-                self.write(cx, task, (cell, lock, fence.as_ref()), within, write, condition)
+            Op::Write { cell, lock, value, fence, condition, within, template, then, reads } => {
+                let ahead = then.with(cx.locals());
+                let (more, then) = (ahead.meets(Targets::CELLS), ahead.without(Targets::CELLS));
+                let older_read = state.work.older_read(*reads, *cell);
+                let write = (value, Write { more, then, older_read, ..*template });
+                self.write(cx, task, (*cell, *lock, fence.as_ref()), *within, write, condition)
             }
             Op::Claim { lock, within } => match self.next_home(*lock, None) {
                 Some(cell) => {

@@ -1,6 +1,6 @@
 //! Section tracking for each task of a client: held locks, current section and known cell versions.
 
-use crate::judge::{CellId, LockId, Section, SectionEnd, Subject, Testimony};
+use crate::judge::{CellId, LockId, Section, SectionEnd, Subject, Targets, Testimony};
 use crate::sim::Cx;
 use crate::systems::Locks;
 
@@ -12,8 +12,10 @@ struct Written {
     cell: Option<CellId>,
     value: i64,
     number: u32,
-    /// The last attempt got no reply, so the next matching write is a retry.
-    unanswered: bool,
+    /// What the program had still to write.
+    to_come: Targets,
+    /// The last attempt failed, so the next matching write is a retry.
+    awaits_retry: bool,
     /// The write was refused, so it certainly had no effect.
     refused: bool,
 }
@@ -55,10 +57,21 @@ struct TaskWork {
     known: Vec<(CellId, u32)>,
 }
 
+/// A line's last read.
+#[derive(Clone, Copy, Debug)]
+struct LineRead {
+    line: u64,
+    cell: CellId,
+    /// The version and its value, once the read has succeeded.
+    seen: Option<(u32, i64)>,
+}
+
 /// The work of all tasks of a client.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Work {
     tasks: Vec<TaskWork>,
+    /// From the oldest to the newest.
+    reads: Vec<LineRead>,
     /// The number of sections so far.
     sections: u32,
     /// The task that last lost a lock. A handler's operations belong to that task's section.
@@ -90,6 +103,9 @@ impl Work {
         let number = self.sections;
         let undone = self.undoing;
         let work = self.of(cx, task);
+        // A failed condition ends an attempt, but not the transaction around it.
+        let is_refused = |s: &OpenSection| s.transaction && s.closed == Some(SectionEnd::Refused);
+        let transaction = work.section.as_ref().is_some_and(is_refused);
         work.close(cx, SectionEnd::StartedOver, undone);
         let name = Section { client: cx.me(), number, task: work.task };
         let (written, read, sites) = (Vec::new(), Vec::new(), Vec::new());
@@ -103,7 +119,7 @@ impl Work {
             sites,
             has_selected: false,
             job: None,
-            transaction: false,
+            transaction,
         });
         cx.note(Testimony::Begin(name));
         name
@@ -119,7 +135,10 @@ impl Work {
 
     /// A task ends its section.
     pub(super) fn end(&mut self, cx: &mut Cx<'_, Locks>, task: usize, why: SectionEnd) {
-        self.of(cx, task).close(cx, why, false);
+        if let Some(section) = &mut self.of(cx, task).section {
+            section.close(cx, why);
+            section.transaction = false;
+        }
     }
 
     /// All sections end with their process.
@@ -196,14 +215,17 @@ impl Work {
     ///
     /// An operation outside every lock continues the previous section in two cases. Either a
     /// careless client carries on after losing its lock, or a write follows the release. A task
-    /// starts a new section when it rereads a cell that it read without a lock.
+    /// starts a new section when it rereads a cell that it read without a lock, unless it is about to
+    /// retry a rejected write.
     pub(super) fn section(
         &mut self,
         cx: &mut Cx<'_, Locks>,
         task: usize,
         kind: OperationKind,
     ) -> Section {
+        let retries = |s: &OpenSection| s.written.iter().any(|w| w.refused && w.awaits_retry);
         let goes_on = |s: &&OpenSection| match s.closed {
+            None | Some(SectionEnd::Released) if retries(s) => true,
             None if s.transaction => true,
             None => !matches!(kind, OperationKind::Read(cell) if s.read.contains(&cell)),
             Some(SectionEnd::Dropped) => true,
@@ -231,7 +253,7 @@ impl Work {
             let retries = open
                 .written
                 .iter()
-                .any(|w| w.unanswered && (w.site == site || kind == OperationKind::Other));
+                .any(|w| w.awaits_retry && (w.site == site || kind == OperationKind::Other));
             let writes = |cells: bool| open.written.iter().any(|w| w.cell.is_some() == cells);
             let is_over = writes(false) || !writes(true) && kind == OperationKind::Select;
             open.sites.contains(&site) && !open.transaction && !retries && is_over
@@ -246,7 +268,7 @@ impl Work {
         name
     }
 
-    /// A task names a job. The writes of another job are no retries of the unanswered ones.
+    /// A task names a job. The writes of another job are no retries of the failed ones.
     pub(super) fn section_of_job(
         &mut self,
         cx: &mut Cx<'_, Locks>,
@@ -256,43 +278,46 @@ impl Work {
         if let Some(open) = &mut self.of(cx, task).section
             && open.job.is_some_and(|earlier| earlier != job)
         {
-            open.written.iter_mut().for_each(|write| write.unanswered = false);
+            open.written.iter_mut().for_each(|write| write.awaits_retry = false);
         }
         let name = self.section_of_line(cx, task, OperationKind::Other);
         self.named(name).into_iter().for_each(|open| open.job = Some(job));
         name
     }
 
-    /// Numbers a write within its section. A retry reuses the number of the unanswered write.
+    /// Numbers a write within its section. A retry reuses the number of the failed write.
     pub(super) fn number(
         &mut self,
         section: Section,
         site: (usize, usize),
         cell: Option<CellId>,
         value: i64,
+        to_come: Targets,
     ) -> u32 {
         let Some(section) = self.named(section) else { return 0 };
-        let next = section.written.iter().map(|w| w.number + 1).max().unwrap_or(0);
+        let number = section.written.iter().map(|w| w.number + 1).max().unwrap_or(0);
         let repeats = |w: &&mut Written| {
             let alike = [w.site == site, w.value == value];
-            w.unanswered
+            w.awaits_retry
                 && w.cell == cell
                 && (alike == [true; 2] || cell.is_some() && alike != [false; 2])
         };
         if let Some(earlier) = section.written.iter_mut().find(repeats) {
-            (earlier.unanswered, earlier.refused) = (false, false);
+            (earlier.awaits_retry, earlier.refused) = (false, false);
             earlier.value = value;
             return earlier.number;
         }
-        let (unanswered, refused) = (false, false);
-        section.written.push(Written { site, cell, value, number: next, unanswered, refused });
-        next
+        // A task that writes something else has given up a rejected write.
+        section.written.iter_mut().for_each(|w| w.awaits_retry &= !w.refused);
+        let (awaits_retry, refused) = (false, false);
+        section.written.push(Written { site, cell, value, number, to_come, awaits_retry, refused });
+        number
     }
 
-    /// A write got no answer.
-    pub(super) fn unanswered(&mut self, section: Section, number: u32) {
+    /// A write got no answer, or a rejection after which the program can try it again.
+    pub(super) fn expect_retry(&mut self, section: Section, number: u32) {
         let written = self.named(section).into_iter().flat_map(|s| &mut s.written);
-        written.filter(|w| w.number == number).for_each(|w| w.unanswered = true);
+        written.filter(|w| w.number == number).for_each(|w| w.awaits_retry = true);
     }
 
     /// Records a refused write. The section closes if the condition or version failed and the
@@ -329,6 +354,20 @@ impl Work {
         own.chain(others).flat_map(|t| &t.known).find(|k| k.0 == cell).map(|k| k.1)
     }
 
+    /// Records that a line has sent a read, or got its answer.
+    pub(super) fn note_read(&mut self, line: u64, cell: CellId, seen: Option<(u32, i64)>) {
+        self.reads.retain(|read| (read.line, read.cell) != (line, cell));
+        self.reads.push(LineRead { line, cell, seen });
+    }
+
+    /// The version of a cell that these lines read last, if another line has found another value since.
+    pub(super) fn older_read(&self, lines: u64, cell: CellId) -> Option<u32> {
+        let mut reads = self.reads.iter().filter(|read| read.cell == cell);
+        let (_, latest) = reads.clone().next_back()?.seen?;
+        let (version, value) = reads.rfind(|read| read.line & lines != 0)?.seen?;
+        (value != latest).then_some(version)
+    }
+
     /// Clears all state after a crash, except the section counter.
     pub(super) fn forget(&mut self) {
         *self = Work { sections: self.sections, ..Work::default() };
@@ -337,10 +376,11 @@ impl Work {
 
 impl TaskWork {
     fn close(&mut self, cx: &mut Cx<'_, Locks>, why: SectionEnd, undone: bool) {
-        let undone = undone && why == SectionEnd::Exited;
-        if let Some(section) = &mut self.section {
-            section.close(cx, if undone { SectionEnd::Undone } else { why });
-        }
+        let Some(section) = &mut self.section else { return };
+        let ends_undo = |w: &Written| cx.is_handler(w.site.0) && w.to_come == Targets::NONE;
+        let is_through = why == SectionEnd::Exited
+            || why == SectionEnd::Crashed && section.written.last().is_some_and(ends_undo);
+        section.close(cx, if undone && is_through { SectionEnd::Undone } else { why });
     }
 }
 
