@@ -83,7 +83,7 @@ impl Attacker {
             reply.leads.retain(|lead| lead.task == Task::Open(Grain::Coarse));
             reply.openings.clear();
         }
-        reply.findings = found.into_list();
+        reply.findings = found.best;
         reply.work = arena.work.take();
         // A finding that does not happen again is a bug, and it must not end in a pass.
         let is_lost = matches!(job.task, Task::Shrink(_)) && reply.attack.is_none();

@@ -42,7 +42,8 @@ pub(crate) struct Findings<'a> {
     pub arena: &'a Arena,
     /// The job stops after so many events.
     allowance: u64,
-    best: Vec<(Rank, Vec<Strike>)>,
+    /// The best come last.
+    pub best: Vec<(Rank, Vec<Strike>)>,
     has_enough: bool,
 }
 
@@ -75,11 +76,6 @@ impl<'a> Findings<'a> {
 
     fn is_better(&self, found: &Finding) -> bool {
         self.best.iter().all(|(rank, _)| rank.cause != found.cause || rank.goal > found.hit.goal)
-    }
-
-    /// The best come first.
-    pub fn into_list(self) -> Vec<(Rank, Vec<Strike>)> {
-        self.best.into_iter().rev().collect()
     }
 }
 

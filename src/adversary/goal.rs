@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use lockscope_core::judge::{Judge, Judgement, Stall, Testimony, Verdict};
-use lockscope_core::run::NodeKind;
-use lockscope_core::run::{Compiled, Names, event};
+use lockscope_core::run::{Compiled, Names, NodeKind, event};
 use lockscope_core::sim::{
     Event, EventId, Expr, Limit, LineError, MessageInfo, Micros, ProcId, Scanner, Sink, Table,
     What, World, instead,

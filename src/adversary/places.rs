@@ -184,11 +184,10 @@ impl Finder<'_> {
         }
         self.add(&JUMPS, node, Aim::Node, after);
         // A library renews in the background, so even the only task can be paused by itself.
-        if plan.tasks.len() > 1 || self.arena.compiled.setup.renews {
+        let has_background = plan.tasks.len() > 1 || self.arena.compiled.setup.renews;
+        if has_background && at > plan.start && (is_fine || !step.sends.is_empty()) {
             for task in (0..plan.tasks.len()).filter(|i| plan.tasks[*i].trigger == Trigger::Start) {
-                if at > plan.start && (is_fine || !step.sends.is_empty()) {
-                    self.add(&[Kind::Pause], node, Aim::Task(task), at);
-                }
+                self.add(&[Kind::Pause], node, Aim::Task(task), at);
             }
         }
     }

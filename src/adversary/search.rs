@@ -272,7 +272,7 @@ impl Search {
         // Samples with the same novelty are mostly the same story.
         self.samples.dedup_by_key(|sample| sample.0);
         self.samples.truncate(MOST_SAMPLES);
-        for (rank, strikes) in reply.findings.into_iter().rev() {
+        for (rank, strikes) in reply.findings {
             if self.is_news(job.target, rank, &Vec::from_iter(strikes.iter().map(|s| s.kind))) {
                 self.queue.push_front(job.target, Task::Shrink(strikes));
             }

@@ -56,11 +56,10 @@ impl Finding {
         arena.advance(&mut fork, strike.at);
         let executions = arena.trace(fork.world).executions;
         let own = executions.iter().filter(|execution| execution.0 == strike.node);
-        let mut others: Vec<Strike> = Vec::new();
         let mut words = Set::new();
-        for execution in own.take(MOST_TRIES as usize).filter(|one| words.insert(one.1)) {
-            others.push(Strike { aim: Aim::before(arena.names(), execution), ..strike });
-        }
+        let firsts = own.take(MOST_TRIES as usize).filter(|one| words.insert(one.1));
+        let aims = firsts.map(|execution| Aim::before(arena.names(), execution));
+        let mut others = Vec::from_iter(aims.map(|aim| Strike { aim, ..strike }));
         if strike.kind == Kind::Pause {
             others.reverse();
         }

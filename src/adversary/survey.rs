@@ -53,8 +53,7 @@ impl Survey {
         let mut longest = Vec::from_iter(coarse.iter().map(|place| arena.longest_at(*place)));
         longest.sort_by_key(order);
         let glances = [long_pauses(&arena, &fine), longest].concat();
-        let mut shapes = Set::new();
-        calm.trace.steps.iter().for_each(|step| _ = shapes.insert(step.shape.sum()));
+        let shapes = calm.trace.steps.iter().map(|step| step.shape.sum()).collect();
         let events = calm.ended.world.cost().into();
         let [unreduced, later, on_other_data] = Default::default();
         Survey {
