@@ -185,19 +185,15 @@ impl Link {
                 Some(("workbench", on @ ("0" | "1"))) => reading.link.workbench = on == "1",
                 Some(("present" | "workbench", _)) => reading.unread.push(decode(pair)),
                 Some(("theme", _)) => {}
-                Some((key, value)) => {
+                split => {
                     // For a repeated key, only the first value counts.
-                    let again = marked.iter().any(|m: &&str| m.split('=').next() == Some(key));
-                    marked.push(pair);
-                    if again {
-                        reading.unread.push(decode(pair));
-                    } else {
-                        reading.take(key, value, pair);
+                    let again =
+                        |key| marked.iter().any(|m: &&str| m.split('=').next() == Some(key));
+                    match split {
+                        Some((key, value)) if !again(key) => reading.take(key, value, pair),
+                        _ => reading.unread.push(decode(pair)),
                     }
-                }
-                None => {
                     marked.push(pair);
-                    reading.unread.push(decode(pair));
                 }
             }
         }

@@ -3,7 +3,7 @@
 //! The points come from the run in which no client crashes. Each point becomes two ordinary edits,
 //! so a link or the terminal can replay its run.
 
-use super::exhaustive::{MOST_WORK, executed};
+use super::exhaustive::MOST_WORK;
 use crate::run::{Compiled, Edit, EditForm, NodeKind, Run, ScenarioError, compile};
 use crate::sim::{Discard, Micros, ProcId, What};
 use crate::systems::Registry;
@@ -54,7 +54,7 @@ impl CrashSearch {
         let kept: Vec<String> = kept.map(ToString::to_string).collect();
         let baseline = Run::of(compile(&given.scenario, &kept, &registry)?);
         let mut points = Vec::new();
-        for (client, word, number) in executed(&baseline.compiled) {
+        for &(client, word, number) in baseline.compiled.logged().executions() {
             points.push(CrashPoint { client, moment: CrashMoment::Before(word, number) });
         }
         for client in baseline.names().of_kind(NodeKind::Client) {

@@ -20,7 +20,7 @@ use super::fingerprint::Fingerprint;
 use super::reorderings::{PausedWorld, Scan};
 use super::schedules::{CheckResult, ScannedPlace, Schedule, SearchGoal, TriedSchedule};
 use crate::run::{Compiled, Edit, Names, ScenarioError};
-use crate::sim::{Discard, Execution, Micros, Set, World, sort};
+use crate::sim::{Execution, Micros, Set, World, sort};
 use crate::systems::Locks;
 
 /// A callback that compiles the scenario with the given edits.
@@ -126,7 +126,7 @@ impl ExhaustiveSearch {
                 .iter()
                 .map(|c| CheckResult { check: (*c).into(), ..CheckResult::default() })
                 .collect(),
-            places: executed(&worlds[0].1),
+            places: worlds[0].1.logged().executions().to_vec(),
             untried_places: 0,
             schedules: Vec::new(),
             tried: 0,
@@ -374,7 +374,7 @@ impl ExhaustiveSearch {
                 }
                 None => heard(&world.1),
             };
-            tried.work += u64::from(sink.heard() - before);
+            tried.work += u64::from(sink.heard - before);
             tried.outcomes.push(self.aim.outcome(&sink.finish(&world.1, &ended)));
         }
         tried
@@ -410,23 +410,9 @@ fn kept(compiled: &Compiled) -> Vec<String> {
     stay.map(ToString::to_string).collect()
 }
 
-/// The instructions that main programs execute in the run without a pause, in order.
-pub(super) fn executed(compiled: &Compiled) -> Vec<Execution> {
-    let mut world = compiled.world();
-    world.log_executions();
-    world.run(&mut Discard);
-    world.executions().to_vec()
-}
-
 /// The length in this span that is written with the fewest digits, or the shortest of those.
 fn roundest((least, most): (Micros, Micros)) -> Micros {
-    let mut unit = 1_000_000;
-    while unit > 1 {
-        let rounded = least.0.div_ceil(unit) * unit;
-        if rounded > 0 && rounded <= most.0 {
-            return Micros(rounded);
-        }
-        unit /= 10;
-    }
-    least
+    let units = [1_000_000, 100_000, 10_000, 1_000, 100, 10];
+    let mut rounded = units.into_iter().map(|unit| Micros(least.0.next_multiple_of(unit)));
+    rounded.find(|length| length.0 > 0 && *length <= most).unwrap_or(least)
 }

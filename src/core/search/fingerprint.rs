@@ -19,7 +19,8 @@ pub(super) struct Fingerprint {
     pub weighings: u32,
     /// The address of each message: from, to, number.
     addresses: Vec<u64>,
-    next: u32,
+    /// The number of events received.
+    pub heard: u32,
     judge: Option<Judge>,
 }
 
@@ -31,7 +32,7 @@ impl Fingerprint {
             weighed: Mix::default(),
             weighings: 0,
             addresses: Vec::with_capacity(32),
-            next: 0,
+            heard: 0,
             judge: setup.map(|s| Judge::new(s.clone())),
         }
     }
@@ -45,11 +46,6 @@ impl Fingerprint {
     /// The address of a message by its number in the run.
     pub fn address(&self, id: MsgId) -> u64 {
         self.addresses.get(id.0 as usize).copied().unwrap_or_default()
-    }
-
-    /// The number of events received.
-    pub fn heard(&self) -> u32 {
-        self.next
     }
 
     /// The judgement of a world that has run to its end.
@@ -71,14 +67,13 @@ impl Sink<Locks> for Fingerprint {
             self.weighings += 1;
         }
         if let Some(judge) = &mut self.judge {
-            judge.hear(EventId(self.next), &event);
+            judge.hear(EventId(self.heard), &event);
         }
-        self.next += 1;
+        self.heard += 1;
     }
 
     fn message(&mut self, message: MessageInfo<Body>) {
-        let ProcId(from) = message.from;
-        let ProcId(to) = message.to;
+        let (ProcId(from), ProcId(to)) = (message.from, message.to);
         let address = u64::from(from) << 48 | u64::from(to) << 32 | u64::from(message.number);
         self.addresses.push(address);
     }

@@ -41,8 +41,7 @@ pub(super) struct Tape {
 impl Tape {
     /// Logs a handled queue entry, which may emit no event.
     pub fn handled(&mut self, due: &Pending) {
-        let mut word = Mix::default();
-        word = word.with_text("handled");
+        let mut word = Mix::default().with_text("handled");
         word.add(due.whom.map_or(u64::MAX, |p| u64::from(p.0)));
         // Timer numbers increase, so all timers hash alike.
         word.add(u64::from(due.what.0.min(TIMER)));
@@ -52,8 +51,7 @@ impl Tape {
 
 impl Sink<Locks> for Tape {
     fn event(&mut self, event: Event<Testimony>) {
-        let mut word = Mix::default();
-        word = word.with_text(event::kind(&event));
+        let mut word = Mix::default().with_text(event::kind(&event));
         word.add(u64::from(event.node.0));
         let message = event.message().and_then(|m| self.messages.get(m.0 as usize));
         word.add(message.copied().unwrap_or_default());
@@ -61,8 +59,7 @@ impl Sink<Locks> for Tape {
     }
 
     fn message(&mut self, message: MessageInfo<Body>) {
-        let mut word = Mix::default();
-        word = word.with_text(message.body.name);
+        let mut word = Mix::default().with_text(message.body.name);
         word.add(u64::from(message.from.0) << 16 | u64::from(message.to.0));
         self.messages.push(word.sum());
     }

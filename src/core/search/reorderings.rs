@@ -19,7 +19,7 @@ use super::fingerprint::Fingerprint;
 use super::periodicity::{Repeat, Tape, repeat};
 use crate::judge::Setup;
 use crate::run::Compiled;
-use crate::sim::{Execution, Halt, Micros, Plan, ProcId, Stop, StopEffect, World, sort_by_key};
+use crate::sim::{Execution, Halt, Micros, Plan, ProcId, Set, Stop, StopEffect, World};
 use crate::systems::{Fact, Locks};
 
 /// An endless pause. All pauses that reach the end of the run are equivalent.
@@ -71,14 +71,12 @@ impl PausedWorld {
 
     /// Advances to just before `at`, with the process still paused.
     pub fn go_to(&mut self, at: Micros) {
-        while self.world.next_due().is_some_and(|due| due.at < at)
-            && self.world.step(&mut self.sink)
-        {}
+        while self.world.step_before(at, &mut self.sink) {}
     }
 
     /// How many events there were so far.
     pub fn heard(&self) -> u32 {
-        self.sink.heard()
+        self.sink.heard
     }
 
     /// Runs a copy that resumes at `back`, and returns its sink and its world. `back` must not
@@ -178,20 +176,12 @@ impl Trace {
         let place = self.entries.iter().position(|e| e.1.at > until).unwrap_or(self.entries.len());
         let end = TraceEntry { at: until, what: (u32::MAX - 4, 0), address: 0 };
         self.entries.insert(place, (ALL, end));
-        let mut lists: Vec<(u16, Vec<TraceEntry>)> = Vec::new();
-        for (node, _) in &self.entries {
-            if *node != ALL && !lists.iter().any(|list| list.0 == *node) {
-                lists.push((*node, Vec::new()));
-            }
-        }
-        sort_by_key(&mut lists, |list| list.0);
-        for (node, entry) in self.entries.drain(..) {
-            // An entry that affects all nodes goes into every node's list.
-            let whose = lists.iter_mut().filter(|list| node == ALL || list.0 == node);
-            whose.for_each(|list| list.1.push(entry));
-        }
-        let each = |(node, list): (u16, Vec<TraceEntry>)| list.into_iter().map(move |e| (node, e));
-        self.entries = lists.into_iter().flat_map(each).collect();
+        let nodes = Set::from_iter(self.entries.iter().map(|e| e.0).filter(|node| *node != ALL));
+        // An entry that affects all nodes goes into every node's list.
+        let of = |&node: &u16| {
+            self.entries.iter().filter(move |e| e.0 == node || e.0 == ALL).map(move |e| (node, e.1))
+        };
+        self.entries = nodes.iter().flat_map(of).collect();
     }
 
     /// How much later the resume can be before two entries at one node coincide. `later` is the
@@ -216,9 +206,7 @@ impl Trace {
         }
         Ok(next)
     }
-}
 
-impl Trace {
     /// Whether `then` matches the linear extrapolation from `self` and `later`. `later` resumes one
     /// microsecond after `self`, and `then` resumes `so_much` after `self`.
     fn goes_on(&self, later: &Trace, so_much: Micros, then: &Trace) -> bool {

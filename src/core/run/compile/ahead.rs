@@ -113,8 +113,7 @@ fn fixed(expr: &Expr, locals: &[i64], varying: &[usize]) -> Option<i64> {
 
 /// Whether a task is in a loop that asks whether a key exists.
 fn probes(task: &Task<Op>, start: usize) -> bool {
-    let leads =
-        |from, to| reachable(&task.lines, from, Ways::All).into_iter().any(|place| place == to);
+    let leads = |from, to| reachable(&task.lines, from, Ways::All).contains(&to);
     task.lines.iter().enumerate().any(|(place, line)| {
         let is_probe = matches!(line.instr, Instr::Call(Op::Own("EXISTS" | "TTL" | "PTTL", _)));
         is_probe && leads(start, place) && leads(place + 1, start)

@@ -83,7 +83,8 @@ impl Compiled {
         words
     }
 
-    fn logged(&self) -> World<Locks> {
+    /// The world at the end of the run, with the instructions that main programs have executed.
+    pub(crate) fn logged(&self) -> World<Locks> {
         let mut world = self.world();
         world.log_executions();
         world.run(&mut Discard);

@@ -168,9 +168,7 @@ fn add_loops(setup: &mut Setup, client: ProcId, lines: &[Line<Op>]) {
     let usual = reachable(lines, 0, Ways::Successful);
     let Some(&pc) = usual.iter().find(|pc| is_repeated_work(lines, **pc)) else { return };
     let round = reachable(lines, pc + 1, Ways::Successful);
-    let instrs = |places: &[usize]| -> Vec<_> {
-        places.iter().filter_map(|pc| Some(&lines.get(*pc)?.instr)).collect()
-    };
+    let locks = usual.iter().filter_map(|pc| lines.get(*pc)).any(|line| takes(&line.instr));
     let rest = setup.rests.entry(client).or_default();
     let locals = first_values(lines);
     for &pc in &round {
@@ -178,7 +176,7 @@ fn add_loops(setup: &mut Setup, client: ProcId, lines: &[Line<Op>]) {
             *rest = rest.plus(length_at(lines, pc, *span, &locals));
         }
     }
-    if !round.contains(&lines.len()) && instrs(&usual).into_iter().any(takes) && !setup.polls {
+    if !round.contains(&lines.len()) && locks && !setup.polls {
         setup.leaders.push(client);
     }
 }

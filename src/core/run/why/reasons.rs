@@ -10,9 +10,7 @@ use crate::systems::resource::check::Check;
 
 /// All reasons for an event: those known to its node, and those that only an observer sees.
 pub fn reasons(run: &Run, id: EventId) -> Vec<EventId> {
-    let mut found = known(run, id);
-    found.extend(observed(run, id));
-    found.retain(|reason| *reason < id);
+    let mut found = [known(run, id), observed(run, id)].concat();
     sort(&mut found);
     found.dedup();
     found
@@ -40,10 +38,10 @@ pub fn observed(run: &Run, id: EventId) -> Vec<EventId> {
         (_, Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome, _)))
             if outcome.unknown() =>
         {
-            let queued = put_off(run, id);
-            queued
-                .map(|queued| vec![queued])
-                .unwrap_or_else(|| walk.asked().map_or_else(Vec::new, |msg| walk.kept_away(msg)))
+            match put_off(run, id) {
+                Some(queued) => vec![queued],
+                None => walk.asked().map_or_else(Vec::new, |msg| walk.kept_away(msg)),
+            }
         }
         (_, Some(Testimony::Lapse { client, heard, silent, span, .. })) => {
             // If the clock has stopped in between, the measured silence gives the wrong start time.
@@ -201,13 +199,9 @@ impl Walk<'_> {
             Rejection::Lower(seen) | Rejection::Again(seen) => {
                 let only_fenced = op.fenced && self.run.check(self.id) == Check::None;
                 let shown = |n: &Testimony, lock: Option<LockId>| match n {
-                    Testimony::Accept(other, ..) | Testimony::Serve(other, ..)
-                        if only_fenced && !other.fenced =>
-                    {
-                        false
-                    }
                     Testimony::Accept(other, ..) | Testimony::Serve(other, ..) => {
-                        lock.is_none_or(|l| l == other.lock) && other.token == Some(seen)
+                        let counts = other.fenced || !only_fenced;
+                        counts && lock.is_none_or(|l| l == other.lock) && other.token == Some(seen)
                     }
                     Testimony::Hand(of, token, None) => {
                         lock.is_none_or(|l| l == *of) && *token == seen
