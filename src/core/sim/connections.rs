@@ -47,14 +47,6 @@ struct Conn {
     streams: [Option<Box<Stream>>; 2],
 }
 
-/// The result of sending a message.
-pub(super) enum Departure {
-    /// The message will be due at this time.
-    Due(Slot, Micros),
-    /// The message is lost, because its stream breaks now or was already broken.
-    Lost,
-}
-
 /// The result of a message coming due.
 pub(super) enum Arrival {
     /// The message arrives, followed by any that waited behind it on its stream.
@@ -235,20 +227,20 @@ impl<B: Clone> Network<B> {
     }
 
     /// Puts a message on its stream. The message is due after `travel`, but never before earlier
-    /// messages.
+    /// messages. `None` if it is lost, because its stream breaks now or was already broken.
     pub fn depart(
         &mut self,
         mut message: InFlight<B>,
         now: Micros,
         travel: Micros,
         lost: bool,
-    ) -> Departure {
+    ) -> Option<(Slot, Micros)> {
         let (conn, from) = (message.conn, message.from);
         let side = self.side(conn, from);
         let broken = &mut self.conns[conn.0 as usize].broken[side];
         *broken |= lost;
         if *broken {
-            return Departure::Lost;
+            return None;
         }
         let stream = self.stream(conn, from);
         message.earliest = now.plus(travel);
@@ -261,7 +253,7 @@ impl<B: Clone> Network<B> {
         self.stream(conn, from).waiting.push_back(slot);
         self.store[slot as usize] = Some(message);
         self.in_flight += 1;
-        Departure::Due(slot, at)
+        Some((slot, at))
     }
 
     /// Makes a message due `sooner`, and those behind it as far as they have waited for it. Returns
@@ -339,10 +331,8 @@ impl<B: Clone> Network<B> {
         now: Micros,
     ) -> Option<Vec<(Slot, Micros)>> {
         let pair = self.pair(from, to);
-        if self.cuts[pair] == 0 {
-            return None;
-        }
-        self.cuts[pair] = if all { 0 } else { self.cuts[pair] - 1 };
+        let others = self.cuts[pair].checked_sub(1)?;
+        self.cuts[pair] = if all { 0 } else { others };
         if self.cuts[pair] > 0 {
             return None;
         }
@@ -355,9 +345,7 @@ impl<B: Clone> Network<B> {
                 _ => continue,
             };
             let Some(stream) = &mut conn.streams[side] else { continue };
-            let Some(&front) = stream.waiting.front() else {
-                continue;
-            };
+            let Some(&front) = stream.waiting.front() else { continue };
             if let Some(message) = self.store[front as usize].as_mut().filter(|m| m.due) {
                 message.due = false;
                 stream.last_arrival = stream.last_arrival.max(at);

@@ -8,8 +8,7 @@ use super::domain::{Domain, Halt, MsgId, ProcId};
 use super::kernel::{Execution, Kernel};
 use super::plan::{Fault, MessageFault, Plan};
 use super::queue::{Due, Entry};
-use super::record::Discard;
-use super::record::Sink;
+use super::record::{Discard, Sink};
 use super::time::Micros;
 use super::turns::Turn;
 use super::world::World;
@@ -72,7 +71,7 @@ impl<D: Domain> World<D> {
     /// Runs to the end with turn logging on, and returns all clients' turns in execution order.
     pub(crate) fn replay_turns(mut self) -> Vec<Turn> {
         self.kernel.turn_log = Some(Box::default());
-        while self.step(&mut Discard) {}
+        self.run(&mut Discard);
         self.kernel.turn_log.map(|log| log.turns).unwrap_or_default()
     }
 

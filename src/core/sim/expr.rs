@@ -418,8 +418,7 @@ impl<'s, 'a> ExprParser<'s, 'a, '_> {
             return Ok(inner);
         }
         if self.scanner.accept("-") {
-            let inner = self.operand()?;
-            return Ok(Expr::Binary(Binary::Sub, Box::new(Expr::Const(0)), Box::new(inner)));
+            return Ok(binary(Binary::Sub, Expr::Const(0), self.operand()?));
         }
         if token.text == "not" {
             return Err(self.scanner.expected("a value; after an operator, write `(not …)`"));

@@ -2,7 +2,7 @@
 //! arrival and connection resets.
 
 use super::actor::Cx;
-use super::connections::{Arrival, Departure, InFlight, Slot};
+use super::connections::{Arrival, InFlight, Slot};
 use super::domain::{ConnId, Domain, EventId, Halt, MsgId, ProcId};
 use super::kernel::Kernel;
 use super::plan::MessageFault;
@@ -110,10 +110,8 @@ impl<D: Domain> Cx<'_, D> {
     fn depart(&mut self, message: InFlight<D::Body>, travel: Micros, lost: bool) {
         let (id, from, sent) = (message.id, message.from, message.sent);
         match self.kernel.network.depart(message, self.kernel.now, travel, lost) {
-            Departure::Due(slot, at) => self.kernel.schedule(at, Due::Arrive(slot)),
-            Departure::Lost => {
-                self.kernel.emit(from, What::Lose(id), Causes::one(sent), self.sink);
-            }
+            Some((slot, at)) => self.kernel.schedule(at, Due::Arrive(slot)),
+            None => _ = self.kernel.emit(from, What::Lose(id), Causes::one(sent), self.sink),
         }
     }
 

@@ -140,13 +140,8 @@ impl<D: Domain> World<D> {
     pub(super) fn halts_over(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
         let now = self.kernel.now;
         let proc = &mut self.kernel.procs[usize::from(p.0)];
-        let mut any = false;
-        for place in &mut proc.halts {
-            if place.is_some_and(|until| until <= now) {
-                *place = None;
-                any = true;
-            }
-        }
+        let ended = proc.halts.iter_mut().filter_map(|place| place.take_if(|until| *until <= now));
+        let any = ended.count() > 0;
         let before = proc.clocks;
         match (any, proc.is_stopped()) {
             (true, false) => self.resume(p, sink),
@@ -179,10 +174,9 @@ impl<D: Domain> World<D> {
             self.kernel.procs[index].resumed = None;
             self.run_ready(p, Causes::NONE.and(resumed), sink);
         }
-        while !self.kernel.procs[index].is_stopped() {
-            let Some(entry) = self.kernel.procs[index].inbox.pop_front() else {
-                break;
-            };
+        while !self.kernel.procs[index].is_stopped()
+            && let Some(entry) = self.kernel.procs[index].inbox.pop_front()
+        {
             self.kernel.procs[index].resumed = Some(id);
             self.handle_entry(p, entry, sink);
         }
@@ -229,8 +223,7 @@ impl<D: Domain> World<D> {
     }
 
     fn late_timers(&mut self, p: ProcId, sink: &mut dyn Sink<D>) {
-        let late = std::mem::take(&mut self.kernel.procs[usize::from(p.0)].late);
-        for id in late {
+        for id in std::mem::take(&mut self.kernel.procs[usize::from(p.0)].late) {
             self.timer(p, id, sink);
         }
     }

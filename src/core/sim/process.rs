@@ -20,9 +20,10 @@ pub struct Waiting {
 }
 
 /// The execution state of a task.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Default, Debug)]
 pub enum TaskState {
     /// Not started: a handler, or the process has not begun.
+    #[default]
     Idle,
     /// Will execute its next line as soon as the process runs.
     Ready,
@@ -43,7 +44,7 @@ impl TaskState {
     }
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(super) struct TaskNow {
     pub(super) state: TaskState,
     pub(super) pc: Pc,
@@ -126,16 +127,6 @@ pub(super) struct Process<B> {
 
 impl<B> Process<B> {
     pub(super) fn new<D: Domain>(plan: &ProcPlan<D>) -> Process<B> {
-        let task = TaskNow {
-            state: TaskState::Idle,
-            pc: 0,
-            outcome: Outcome::Ok,
-            last: None,
-            generation: 0,
-            counted: false,
-            again: false,
-            paused_until: None,
-        };
         Process {
             alive: true,
             dark: false,
@@ -146,7 +137,7 @@ impl<B> Process<B> {
             halts: [None; 3],
             resumed: None,
             clocks: plan.clocks,
-            tasks: vec![task; plan.tasks.len()],
+            tasks: vec![TaskNow::default(); plan.tasks.len()],
             locals: vec![0; plan.locals],
             counters: vec![0; plan.counters],
             draws: 0,

@@ -8,9 +8,10 @@ use super::scanner::{LineError, Scanner};
 use super::time::Micros;
 
 /// How a call ended, as the client's own code learns it.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
 pub enum Outcome {
     /// Done as asked.
+    #[default]
     Ok,
     /// The lock service refused: another client holds the lock, or this client no longer does.
     Refused,

@@ -219,10 +219,8 @@ impl Clock {
         if self.rate.num == self.rate.den {
             return Some(self.anchor.plus(self.shown.until(deadline)).max(now));
         }
-        let wanted = u128::from(deadline.0.abs_diff(self.shown.0));
-        let span = (wanted * u128::from(self.rate.den)).div_ceil(u128::from(self.rate.num));
-        let span = u64::try_from(span).unwrap_or(u64::MAX);
-        Some(now.max(self.anchor.plus(Micros(span))))
+        // The clock is linear, so a coming reading is computed like a past one.
+        Some(self.passed(deadline).max(now))
     }
 
     /// The true time at which the clock reached a past `reading`. If the clock's last change jumped
@@ -233,8 +231,7 @@ impl Clock {
         if self.stopped {
             return self.anchor;
         }
-        let behind = reading.0.saturating_sub(self.shown.0);
-        let Ok(behind) = u128::try_from(behind) else { return self.anchor };
+        let behind = u128::from(self.shown.until(reading).0);
         let span = (behind * u128::from(self.rate.den)).div_ceil(u128::from(self.rate.num));
         self.anchor.plus(Micros(u64::try_from(span).unwrap_or(u64::MAX)))
     }

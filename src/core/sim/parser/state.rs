@@ -107,12 +107,11 @@ impl<Op> Parser<'_, Op> {
         let text = self.joined.as_ref().or(self.source.get(source)).cloned().unwrap_or_default();
         let has_values = matches!(instr, Instr::Let(..) | Instr::If(..) | Instr::Call(_));
         let clock = self.clock.map(|place| Instr::Let(place, Expr::WallClock));
-        for instr in [clock, self.dice.map(Instr::Random)] {
-            if let Some(instr) = instr.filter(|_| has_values) {
-                let (text, operands) = (text.clone(), Vec::new());
-                self.code.push(Line { text, instr, source, operands, jumps_if: None });
-                self.emitted += 1;
-            }
+        let hidden = [clock, self.dice.map(Instr::Random)].into_iter().flatten();
+        for instr in hidden.filter(|_| has_values) {
+            let (text, operands) = (text.clone(), Vec::new());
+            self.code.push(Line { text, instr, source, operands, jumps_if: None });
+            self.emitted += 1;
         }
         let operands = std::mem::take(&mut self.names.operands);
         self.code.push(Line { text, instr, source, operands, jumps_if: None });
