@@ -67,7 +67,7 @@ impl Guard {
         };
         let word = |word| vec![Piece::Word(word)];
         facts.push(Fact::Row { key: word("checks"), value: word(checks) });
-        if !self.keeps_marks() && !self.has_fenced {
+        if !self.check.keeps_mark() && !self.has_fenced {
             return;
         }
         let claims = matches!(self.check, Check::Claim | Check::LastClaim);

@@ -100,10 +100,8 @@ impl Guard {
         }
     }
 
-    pub fn new(place: CheckedBy, settings: &Settings) -> Guard {
-        let mut guard = Guard { place, ..Guard::default() };
-        guard.configure(settings);
-        guard
+    pub fn new(place: CheckedBy) -> Guard {
+        Guard { place, ..Guard::default() }
     }
 
     pub fn configure(&mut self, settings: &Settings) {
@@ -114,11 +112,6 @@ impl Guard {
         };
         self.reads_carry_token = settings.choice("resource.reads") == "token";
         self.shared = settings.choice("resource.marks") == "shared";
-    }
-
-    /// Whether it compares tokens with a mark of its own.
-    pub fn keeps_marks(&self) -> bool {
-        self.check.keeps_mark()
     }
 
     pub(super) fn marks(&self) -> &Marks {

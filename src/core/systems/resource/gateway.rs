@@ -76,7 +76,7 @@ pub struct Gateway {
 impl Gateway {
     /// A gateway in front of the resources that hold these cells.
     pub fn new(settings: &Settings, homes: Vec<ProcId>) -> Gateway {
-        let guard = Guard::new(CheckedBy::Gateway, settings);
+        let guard = Guard::new(CheckedBy::Gateway);
         let mut gateway = Gateway { guard, homes, ..Gateway::default() };
         gateway.on_settings(settings);
         gateway
@@ -99,14 +99,14 @@ impl Gateway {
             cx.send(item.conn, Reply::Rejected(why).body(item.number, op.token), None);
             return;
         }
-        if touch == Touch::Claim && self.guard.keeps_marks() {
+        if touch == Touch::Claim && self.guard.check.keeps_mark() {
             cx.note(Testimony::Mark(op));
             cx.send(item.conn, Reply::Claimed.body(item.number, op.token), None);
             return;
         }
         self.numbers += 1;
         let number = self.numbers;
-        let (checks, write) = (self.guard.keeps_marks(), item.write());
+        let (checks, write) = (self.guard.check.keeps_mark(), item.write());
         if let (true, Some((op, write, msg))) = (checks && self.gap > Micros::ZERO, write) {
             cx.note(Testimony::Admit(op, write, msg));
             let at = cx.clock(ClockKind::Mono).plus(self.gap);

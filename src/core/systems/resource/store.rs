@@ -13,7 +13,7 @@ use crate::sim::{
 use crate::systems::{Body, Fact, Inquiry, Locks, Settings};
 
 /// A protected resource.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub struct Resource {
     pub(super) guard: Guard,
     gap: Micros,
@@ -96,16 +96,10 @@ impl Resource {
         cells: impl IntoIterator<Item = (CellId, i64)>,
     ) -> Resource {
         let cells = cells.into_iter().map(|(id, value)| (id, Cell { value, version: 0 })).collect();
-        Resource {
-            guard: Guard::new(CheckedBy::Resource, settings),
-            gap: settings.duration("resource.gap"),
-            timeout: settings.duration("request.timeout"),
-            data: Disk::new(cells),
-            services,
-            at: 0,
-            parked: Vec::new(),
-            numbers: 0,
-        }
+        let (guard, data) = (Guard::new(CheckedBy::Resource), Disk::new(cells));
+        let mut resource = Resource { guard, data, services, ..Resource::default() };
+        resource.on_settings(settings);
+        resource
     }
 
     fn cell(&self, id: CellId) -> Cell {
@@ -116,7 +110,7 @@ impl Resource {
     fn park(&mut self, cx: &mut Cx<'_, Locks>, what: Parked, tries: usize) -> u64 {
         // Each server gets an equal share of the timeout, as when a client connects.
         let each = self.timeout.0 / (self.services.len().max(1) as u64);
-        let span = if what.asks() { Micros(each) } else { self.gap };
+        let span = if matches!(what, Parked::Later(_)) { self.gap } else { Micros(each) };
         self.numbers += 1;
         self.parked.push((self.numbers, what, tries));
         cx.timer(ClockKind::Mono, cx.clock(ClockKind::Mono).plus(span), self.numbers);
@@ -136,13 +130,11 @@ impl Resource {
         let Some(token) = op.token else {
             return self.refuse(cx, &what, Rejection::Missing);
         };
-        let place = (self.at + tries) % self.services.len().max(1);
-        let Some(service) =
-            self.services.get(place).copied().filter(|_| tries < self.services.len())
-        else {
+        if tries >= self.services.len() {
             // No server is left to ask, so refuse.
             return self.refuse(cx, &what, Rejection::Unasked);
-        };
+        }
+        let service = self.services[(self.at + tries) % self.services.len()];
         let number = self.park(cx, what, tries);
         let body = Body::new("question", number, Inquiry::Holds(op.lock, token));
         let note = Some(Testimony::Inquire(op.lock, token));
@@ -282,10 +274,6 @@ pub(super) enum Parked {
 }
 
 impl Parked {
-    fn asks(&self) -> bool {
-        !matches!(self, Parked::Later(_))
-    }
-
     fn op(&self) -> &Operation {
         match self {
             Parked::Later(came) | Parked::Asked(came) => &came.op,

@@ -67,13 +67,6 @@ pub(crate) enum Recipients {
     All,
 }
 
-/// The result of an election.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Elected {
-    pub vote: Vote,
-    pub round: u32,
-}
-
 /// An election, as one server sees it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Election {
@@ -130,13 +123,13 @@ impl Election {
         heard.state == ElectionState::Looking && (heard.round < self.round || missed)
     }
 
-    /// Handles another server's vote.
+    /// Handles another server's vote. Returns whom to tell, and the winning vote if there is one.
     pub fn hear(
         &mut self,
         now: Local,
         from: Peer,
         heard: Notification,
-    ) -> (Recipients, Option<Elected>) {
+    ) -> (Recipients, Option<Notification>) {
         let answer =
             if self.answers(from, &heard) { Recipients::Only(from) } else { Recipients::Nobody };
         if self.finalize.is_some() {
@@ -175,7 +168,7 @@ impl Election {
 
     /// Joins an existing leader if a majority backs it and the leader itself confirms. Otherwise
     /// the servers would keep electing a dead leader (`checkLeader`).
-    fn join(&mut self, from: Peer, heard: Notification) -> Option<Elected> {
+    fn join(&mut self, from: Peer, heard: Notification) -> Option<Notification> {
         let leads = |election: &Election, votes: &Table<Peer, Notification>| {
             let leader = heard.vote.leader;
             if leader == election.me {
@@ -191,7 +184,7 @@ impl Election {
             && self.count(&self.votes, &heard)
             && leads(self, &self.votes);
         let late = self.count(&self.settled, &heard) && leads(self, &self.settled);
-        (in_round || late).then_some(Elected { vote: heard.vote, round: heard.round })
+        (in_round || late).then_some(heard)
     }
 
     /// When [`Election::alarm`] is to be called.
@@ -200,12 +193,12 @@ impl Election {
     }
 
     /// Handles the timer: finalizes the election, or resends the vote after silence.
-    pub fn alarm(&mut self, now: Local) -> (Recipients, Option<Elected>) {
+    pub fn alarm(&mut self, now: Local) -> (Recipients, Option<Notification>) {
         if now < self.next_alarm() {
             return (Recipients::Nobody, None);
         }
         if self.finalize.is_some() {
-            return (Recipients::Nobody, Some(Elected { vote: self.proposed, round: self.round }));
+            return (Recipients::Nobody, Some(self.says()));
         }
         self.patience = Micros(self.patience.0 * 2).min(LONGEST);
         self.repeat = now.plus(self.patience);

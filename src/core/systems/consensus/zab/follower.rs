@@ -84,34 +84,30 @@ impl<C: Clone> Following<C> {
 
     /// Handles a packet from the leader.
     pub fn hear(&mut self, turn: &mut StepContext<C>, packet: QuorumPacket<C>) -> Transition {
-        let then = match (self.stage, packet) {
+        let mut then = Transition::Stay;
+        match (self.stage, packet) {
             (_, QuorumPacket::Close) => return self.refused(turn),
-            (SyncPhase::Connecting, QuorumPacket::LeaderInfo(epoch)) => self.accept(turn, epoch),
+            (SyncPhase::Connecting, QuorumPacket::LeaderInfo(epoch)) => {
+                then = self.accept(turn, epoch);
+            }
             (SyncPhase::Syncing, QuorumPacket::Sync { keep, entries, .. }) => {
                 self.sync = Some((keep, entries));
-                Transition::Stay
             }
-            (SyncPhase::Syncing, QuorumPacket::NewLeader(_)) => self.log_all(turn),
-            (SyncPhase::Synced, QuorumPacket::UpToDate) => self.take_part(turn),
+            (SyncPhase::Syncing, QuorumPacket::NewLeader(_)) => then = self.log_all(turn),
+            (SyncPhase::Synced, QuorumPacket::UpToDate) => then = self.take_part(turn),
             (SyncPhase::Syncing | SyncPhase::Synced, QuorumPacket::Propose(entry)) => {
                 self.queued.push(entry);
-                Transition::Stay
             }
             (SyncPhase::Syncing | SyncPhase::Synced, QuorumPacket::Commit(stamp)) => {
                 self.decided = stamp;
-                Transition::Stay
             }
-            (SyncPhase::UpToDate, QuorumPacket::Propose(entry)) => self.log(turn, entry),
+            (SyncPhase::UpToDate, QuorumPacket::Propose(entry)) => then = self.log(turn, entry),
             (SyncPhase::UpToDate, QuorumPacket::Commit(stamp)) => {
                 turn.carry_out(turn.own.log.up_to(stamp));
-                Transition::Stay
             }
-            (SyncPhase::UpToDate, QuorumPacket::Ping) => {
-                self.say(turn, QuorumPacket::Ping);
-                Transition::Stay
-            }
-            _ => Transition::Stay,
-        };
+            (SyncPhase::UpToDate, QuorumPacket::Ping) => self.say(turn, QuorumPacket::Ping),
+            _ => {}
+        }
         let timing = turn.own.timing;
         let patience = if self.stage < SyncPhase::Synced { timing.init() } else { timing.sync() };
         self.silent = turn.now.plus(patience);

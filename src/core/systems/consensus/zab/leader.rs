@@ -202,12 +202,10 @@ impl Leading {
         to: LearnerPhase,
         packet: impl Fn(u32) -> QuorumPacket<C>,
     ) {
-        for learner in self.learners.values_mut() {
-            if learner.learning == from {
-                learner.learning = to;
-                learner.heard = turn.now;
-                turn.say(learner.link.by, learner.link, packet(self.epoch));
-            }
+        for learner in self.learners.values_mut().filter(|l| l.learning == from) {
+            learner.learning = to;
+            learner.heard = turn.now;
+            turn.say(learner.link.by, learner.link, packet(self.epoch));
         }
     }
 
@@ -236,11 +234,9 @@ impl Leading {
         if self.stage < LeaderPhase::Syncing {
             return;
         }
-        for learner in self.learners.values_mut() {
-            if learner.learning == LearnerPhase::Agreed {
-                learner.learning = LearnerPhase::Sent;
-                send_what_it_lacks(turn, learner, self.stage, self.epoch);
-            }
+        for learner in self.learners.values_mut().filter(|l| l.learning == LearnerPhase::Agreed) {
+            learner.learning = LearnerPhase::Sent;
+            send_what_it_lacks(turn, learner, self.stage, self.epoch);
         }
     }
 

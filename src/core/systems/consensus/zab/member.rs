@@ -1,6 +1,6 @@
 //! One server's Zab state machine: takes messages and timers, returns effects.
 
-use super::election::{Elected, Election, ElectionState, Notification, Recipients, Vote};
+use super::election::{Election, ElectionState, Notification, Recipients, Vote};
 use super::follower::Following;
 use super::leader::Leading;
 use super::step::{MemberEffect, MemberState, StepContext, Timing, Transition};
@@ -316,9 +316,9 @@ fn vote<C: Clone>(
 fn settle<C: Clone>(
     part: &mut RoleState<C>,
     turn: &mut StepContext<C>,
-    elected: Option<Elected>,
+    elected: Option<Notification>,
 ) -> Transition {
-    if let Some(Elected { vote, round }) = elected {
+    if let Some(Notification { vote, round, .. }) = elected {
         (turn.own.vote, turn.own.round) = (vote, round);
         *part = if vote.leader == turn.own.me {
             RoleState::Leading(Leading::begin(turn))
