@@ -7,7 +7,7 @@ use crate::sim::Table;
 /// A scenario: the system, settings, programs and invariant.
 ///
 /// Fields hold the author's raw text and numbers. [`super::compile()`] parses and validates them.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Scenario {
     /// The name of the lock service's system: `lease`.
     pub system: String,

@@ -40,26 +40,7 @@ pub struct Instance {
 
 /// A round without questions. Each question's variant brings its whole scenario.
 pub fn empty_round() -> Lesson {
-    let scenario = Scenario {
-        system: String::new(),
-        until: "90s".into(),
-        seed: 1,
-        settings: Table::new(),
-        locks: Vec::new(),
-        cells: Table::new(),
-        tables: Table::new(),
-        rows: Table::new(),
-        resources: Table::new(),
-        gateway: false,
-        invariant: None,
-        final_condition: None,
-        labels: Table::new(),
-        currency: None,
-        steps: Table::new(),
-        hidden: Vec::new(),
-        typed: false,
-        clients: Table::new(),
-    };
+    let scenario = Scenario { until: "90s".into(), seed: 1, ..Scenario::default() };
     let mut round = Lesson::of_scenario(scenario);
     round.id = QUIZ.into();
     round.title = strings::quiz::QUIZ.into();
