@@ -160,7 +160,8 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
             found.ok_or_else(|| format!("a node `{name}`"))
         };
         let named = names.into_iter().map(find).collect::<Result<Vec<_>, _>>()?;
-        let ways = pairs(&named);
+        let pairs = named.iter().flat_map(|a| named.iter().map(move |b| (*a, *b)));
+        let ways = Vec::from_iter(pairs.filter(|(a, b)| a != b));
         if ways.is_empty() { Err(self.args.wrong("between")) } else { Ok(ways) }
     }
 
@@ -179,11 +180,6 @@ impl<P: Protocol> StepReader<'_, '_, '_, P> {
         }
         Ok(WorldChange::HangUp(client, servers))
     }
-}
-
-fn pairs(named: &[ProcId]) -> Vec<(ProcId, ProcId)> {
-    let all = named.iter().flat_map(|a| named.iter().map(move |b| (*a, *b)));
-    all.filter(|(a, b)| a != b).collect()
 }
 
 /// Runs an environment step.

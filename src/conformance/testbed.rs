@@ -286,14 +286,9 @@ impl Testbed {
 
 /// The names of a transcript's clients: all actors except the environment and the servers.
 pub fn clients(transcript: &Transcript, servers: &[String]) -> Vec<String> {
-    let mut clients: Vec<String> = Vec::new();
-    for step in &transcript.steps {
-        let client = &step.client;
-        if client != "env" && !servers.contains(client) && !clients.contains(client) {
-            clients.push(client.clone());
-        }
-    }
-    clients
+    let (actors, mut seen) = (transcript.steps.iter().map(|step| &step.client), Set::new());
+    let clients = actors.filter(|actor| *actor != "env" && !servers.contains(actor));
+    clients.filter(|client| seen.insert(*client)).cloned().collect()
 }
 
 /// Converts milliseconds to a duration, if within the supported range.

@@ -97,10 +97,8 @@ pub fn read(text: &str) -> Result<Transcript, Malformed> {
     let mut transcript = Transcript::default();
     for (index, line) in text.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         let number = index + 1;
-        let value: Value = match serde_json::from_str(line) {
-            Ok(value) => value,
-            Err(error) => return malformed(number, no_json(line, &error)),
-        };
+        let value: Value =
+            serde_json::from_str(line).or_else(|error| malformed(number, no_json(line, &error)))?;
         if transcript.last_line > 0 {
             return malformed(
                 number,

@@ -68,10 +68,7 @@ impl Adapter for RedisProtocol {
         step: &Step,
         args: &StepFields<'_>,
     ) -> Result<Option<StepOutcome<ServerAnswer>>, NotModelled> {
-        match step.name.as_str() {
-            "replication_established" => replication(runner, args).map(Some),
-            _ => Ok(None),
-        }
+        (step.name == "replication_established").then(|| replication(runner, args)).transpose()
     }
 }
 
@@ -119,22 +116,12 @@ fn role(runner: &mut Runner<'_, RedisProtocol>, server: ProcId) -> Vec<Reply> {
 
 /// Whether a `ROLE` is that of a replica which has its master's keys.
 fn follows(role: &[Reply], master: ProcId) -> bool {
-    match role {
-        [Reply::Bulk(what), Reply::Number(of), Reply::Bulk(link), _] => {
-            what.to_string() == "slave"
-                && *of == i64::from(master.0)
-                && link.to_string() == "connected"
-        }
-        _ => false,
-    }
+    let [Reply::Bulk(what), Reply::Number(of), Reply::Bulk(link), _] = role else { return false };
+    what.to_string() == "slave" && *of == i64::from(master.0) && link.to_string() == "connected"
 }
 
 /// Whether a master's `ROLE` reply shows that this replica has caught up.
 fn is_followed(role: &[Reply], replica: &[Reply]) -> bool {
-    match (role, replica.last()) {
-        ([_, Reply::Number(offset), Reply::Array(acked)], Some(Reply::Number(reached))) => {
-            offset == reached && acked.contains(&Reply::Number(*offset))
-        }
-        _ => false,
-    }
+    let [_, offset @ Reply::Number(_), Reply::Array(acked)] = role else { return false };
+    replica.last() == Some(offset) && acked.contains(offset)
 }

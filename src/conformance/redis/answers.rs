@@ -70,14 +70,10 @@ pub fn answered(recorded: &Value, reply: &Reply, symbols: &mut Symbols) -> Resul
             recorded.get("code").and_then(Value::as_str) == Some(refusal.kind())
         }
         ("array", Reply::Array(replies)) => match (value, recorded.get("role")) {
+            (Some(Value::Array(values)), _) if values.len() != replies.len() => false,
             (Some(Value::Array(values)), _) => {
-                if values.len() != replies.len() {
-                    return Err(Difference::Other);
-                }
-                for (value, reply) in values.iter().zip(replies) {
-                    answered(value, reply, symbols)?;
-                }
-                true
+                let mut pairs = values.iter().zip(replies);
+                return pairs.try_for_each(|(value, reply)| answered(value, reply, symbols));
             }
             (None, Some(_)) => is_role(recorded, replies)?,
             _ => return Err(Difference::NotModelled("an array without `value`".into())),

@@ -159,9 +159,9 @@ fn connection(runner: &ZkRunner<'_>, args: &StepFields<'_>) -> Result<ProcId, No
 
 /// Waits for a new leader. With `followed`, checks that it followed the previous leader.
 fn new_leader(runner: &mut ZkRunner<'_>, followed: bool) -> StepOutcome<Value> {
-    let before = runner.protocol.roles.followers().to_vec();
+    let before = runner.protocol.roles.followers.clone();
     let elected = runner.wait_until(|runner| runner.protocol.roles.elected(&runner.testbed));
-    let leader = runner.protocol.roles.leader();
+    let leader = runner.protocol.roles.leader;
     match (elected, leader.is_some_and(|leader| before.contains(&leader)) || !followed) {
         (false, _) => StepOutcome::Failed("there is no leader".into()),
         (true, false) => StepOutcome::Failed("the leader was not a follower before".into()),

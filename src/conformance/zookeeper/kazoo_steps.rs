@@ -1,6 +1,6 @@
 //! Carries out the transcript steps of clients that run the kazoo library.
 
-use lockscope_core::sim::{Fault, ProcId};
+use lockscope_core::sim::{Fault, ProcId, Set};
 use lockscope_core::systems::Body;
 use lockscope_core::systems::zookeeper::Zxid;
 use serde_json::{Value, json};
@@ -15,13 +15,9 @@ use crate::transcript::{Step, Transcript};
 
 /// The names of a transcript's kazoo clients.
 pub fn client_names(transcript: &Transcript) -> Vec<String> {
-    let mut names: Vec<String> = Vec::new();
-    for step in transcript.steps.iter().filter(|step| step.name.starts_with("kazoo.")) {
-        if !names.contains(&step.client) {
-            names.push(step.client.clone());
-        }
-    }
-    names
+    let calls = transcript.steps.iter().filter(|step| step.name.starts_with("kazoo."));
+    let mut seen = Set::new();
+    calls.map(|step| &step.client).filter(|name| seen.insert(*name)).cloned().collect()
 }
 
 /// Runs an application's call to the library.
@@ -72,12 +68,11 @@ pub fn resumed(runner: &mut ZkRunner<'_>, client: ProcId, step: &Step) {
     runner.testbed.strike(&Fault::Outside(client, look));
     runner.wait_until(|_| !app_log.0.borrow().woken);
     let entries = app_log.0.borrow();
-    let ops: Vec<_> = entries.ops.iter().map(|(what, outcome)| json!([what, outcome])).collect();
     let log = json!({
         "type": "client_log",
         "work_done_while_believing_it_holds_the_lock_after_resume": entries.work,
         "states": entries.states,
-        "ops": ops,
+        "ops": entries.ops,
     });
     runner.record_push(client, Push::Log(log));
 }

@@ -20,8 +20,8 @@ const MOST_TURNS: usize = 16;
 pub struct Roles {
     modes: Vec<RoleCell>,
     /// Names refer to the roles at the start, or at the last election.
-    leader: Option<ProcId>,
-    followers: Vec<ProcId>,
+    pub leader: Option<ProcId>,
+    pub followers: Vec<ProcId>,
     old_leader: Option<ProcId>,
     /// `rest` is the part of the variant number left for later choices. `ways` counts the variants
     /// so far.
@@ -88,16 +88,6 @@ impl Roles {
         self.old_leader = before;
         self.name(testbed);
         true
-    }
-
-    /// The server that is called the leader.
-    pub fn leader(&self) -> Option<ProcId> {
-        self.leader
-    }
-
-    /// The servers that are called followers.
-    pub fn followers(&self) -> &[ProcId] {
-        &self.followers
     }
 
     /// Waits until a server has a role.

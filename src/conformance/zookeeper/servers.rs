@@ -1,6 +1,5 @@
 //! Builds the simulated ZooKeeper servers from a transcript's server description.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use lockscope_core::sim::{Actor, Clocks, ConnId, CrashKind, Cx, Micros, ProcId};
@@ -31,11 +30,7 @@ pub struct Described {
 pub fn version(text: &str) -> Result<(), NotModelled> {
     let number = text.strip_prefix("zookeeper ").unwrap_or_default();
     let number = number.split_whitespace().next().unwrap_or_default();
-    let mut parts = number.split('.');
-    match (parts.next(), parts.next()) {
-        (Some("3"), Some("8")) => Ok(()),
-        _ => Err(format!("the version `{text}`")),
-    }
+    number.split('.').take(2).eq(["3", "8"]).ok_or_else(|| format!("the version `{text}`"))
 }
 
 /// Parses `standalone, tickTime=500 …` or `3 servers …, syncLimit*tickTime = 3000 ms`.
@@ -110,7 +105,7 @@ pub fn servers(described: &Described) -> (Vec<Named>, Vec<RoleCell>) {
 #[derive(Clone, Debug)]
 struct ReportingServer {
     server: Server,
-    sign: Rc<Cell<Option<&'static str>>>,
+    sign: RoleCell,
     alone: bool,
 }
 

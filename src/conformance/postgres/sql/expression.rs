@@ -3,7 +3,7 @@
 use lockscope_core::systems::postgres::engine::{Interrupt, SqlState, Value};
 use sqlparser::ast::{self, BinaryOperator as Op, Expr, UnaryOperator};
 
-use super::operators::{binary, membership, negate_if, same};
+use super::operators::{binary, membership, same};
 use super::planner::{Planner, Relation, Rows};
 use super::rejection::{Planned, SYNTAX_ERROR, unmodelled};
 use super::syntax::folded;
@@ -68,7 +68,7 @@ impl Planner<'_> {
             Expr::Exists { subquery, negated } => (*negated, self.exists(subquery)),
             _ => return unmodelled("the expression", expr),
         };
-        negate_if(negated, condition?)
+        if negated { binary(condition?, &Op::Eq, boolean(false)) } else { condition }
     }
 
     fn minus(&mut self, expr: &Expr) -> Planned<Typed> {

@@ -67,13 +67,6 @@ fn arithmetic(left: Typed, op: &Op, right: Typed) -> Planned<Typed> {
     }))
 }
 
-pub fn negate_if(negated: bool, condition: Typed) -> Planned<Typed> {
-    if !negated {
-        return Ok(condition);
-    }
-    binary(condition, &Op::Eq, Typed::constant(Type::Bool, Value::Bool(false)))
-}
-
 /// `IS NOT DISTINCT FROM`, which treats `NULL` as a value.
 pub fn same(left: Typed, right: Typed) -> Planned<Typed> {
     let (_, sides) = unify(vec![left, right])?;
