@@ -1,6 +1,7 @@
 //! Renders a lesson's sorting cards for print: a page to cut up, and a page of answers from the
 //! runs.
 
+use lockscope_core::sim::Set;
 use lockscope_diagram::Element;
 use lockscope_lesson::{Card, Class, Lesson, misconception};
 
@@ -51,13 +52,10 @@ pub fn table(lesson: &Lesson) -> Option<Element> {
 
 /// The misconceptions that lead learners to the wrong tray, each listed once.
 pub fn tempting(lesson: &Lesson) -> Option<Element> {
-    let mut beliefs: Vec<&str> = Vec::new();
-    for belief in lesson.cards.iter().filter_map(|c| misconception(&c.misconception)) {
-        if !beliefs.contains(&belief) {
-            beliefs.push(belief);
-        }
-    }
-    let lines = beliefs.iter().map(|belief| text_tag("li", "", belief_note(belief)));
+    let beliefs = lesson.cards.iter().filter_map(|c| misconception(&c.misconception));
+    let mut seen = Set::new();
+    let beliefs = beliefs.filter(|belief| seen.insert(*belief));
+    let lines = beliefs.map(|belief| text_tag("li", "", belief_note(belief)));
     (!lesson.cards.is_empty()).then(|| tag("ul", "quiet", lines))
 }
 

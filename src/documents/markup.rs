@@ -18,12 +18,8 @@ pub fn headed_table(
     columns: &[&str],
     rows: impl IntoIterator<Item = Element>,
 ) -> Element {
-    tag("table", class, [table_head(columns), tag("tbody", "", rows)])
-}
-
-fn table_head(columns: &[&str]) -> Element {
     let headings = columns.iter().map(|words| text_tag("th", "", *words).with("scope", "col"));
-    tag("thead", "", [tag("tr", "", headings)])
+    tag("table", class, [tag("thead", "", [tag("tr", "", headings)]), tag("tbody", "", rows)])
 }
 
 /// The cell that names a table's row.

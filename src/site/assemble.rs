@@ -6,7 +6,7 @@ use crate::files::Files;
 use crate::layout::Layout;
 use crate::outline::Outline;
 use crate::program::Program;
-use crate::{boot_tags, offline};
+use crate::{boot_tags, lessons, offline};
 
 /// A site with all its pages. They do not know the program yet.
 pub struct Site {
@@ -47,7 +47,8 @@ impl Site {
     /// The base lacks a file.
     pub fn finish(&mut self, program: &Program, offline: bool) -> Result<(), String> {
         let Site { files, lessons, layout, .. } = self;
-        let release = boot_tags::Release::new(layout, lessons, program, offline, files);
+        let lessons_version = lessons::version(files);
+        let release = boot_tags::Release { layout, program, lessons, lessons_version, offline };
         let id = boot_tags::id(files);
         for path in Vec::from_iter(files.keys().filter(|path| path.ends_with(".html")).cloned()) {
             let page = String::from_utf8_lossy(&files[&path]);

@@ -10,9 +10,8 @@ use lockscope_state::problem::page_id;
 
 use super::files::{Files, content_hash, versioned};
 use super::layout::Layout;
-use super::lessons;
 use super::playground::PACKED;
-use super::program::{Program, WORKBENCH};
+use super::program::{OPENING, Program, STAGE, WORKBENCH};
 use super::scripts::address_of;
 use super::style_sheet;
 use crate::pages::elements::meta;
@@ -50,16 +49,6 @@ struct ProgramPage<'r> {
 }
 
 impl<'r> Release<'r> {
-    pub fn new(
-        layout: &'r Layout,
-        lessons: &'r [Lesson],
-        program: &'r Program,
-        offline: bool,
-        files: &Files,
-    ) -> Self {
-        Release { layout, program, lessons, lessons_version: lessons::version(files), offline }
-    }
-
     fn page(&self, id: &str) -> Option<ProgramPage<'r>> {
         let Layout { course, tools, articles, problems, quizzed, .. } = self.layout;
         if let Some(problem) = problems.iter().find(|problem| page_id(&problem.id) == id) {
@@ -252,9 +241,8 @@ impl TagWriter<'_> {
         let mut boot = self.boot_script(page)?.with("src", self.address("boot.js")?);
         let playground = layout.playground.as_ref().filter(|_| page.is_none());
         if let Some(system) = playground {
-            let chunks = program.chunks.get(system).map(|files| files.join(" "));
             boot = boot.with("data-playground", versioned(PACKED, self.files)?);
-            boot = boot.with("data-chunks", chunks.unwrap_or_default());
+            boot = boot.with("data-chunks", program.listed_files(system));
         }
         tags.extend([boot, self.deferred(FROM_FILE)?]);
         let link = |rel: &str, to: &str| {
@@ -286,8 +274,8 @@ impl TagWriter<'_> {
             .with("data-style", versioned("workbench.css", files)?)
             .with("data-lessons-version", &self.release.lessons_version);
         let Some(page) = page else {
-            let tag = tag.with("data-chunks", program.opening_files().join(" "));
-            let tag = tag.with("data-stage-chunks", program.playground_files().join(" "));
+            let tag = tag.with("data-chunks", program.listed_files(OPENING));
+            let tag = tag.with("data-stage-chunks", program.listed_files(STAGE));
             let tag = tag.with(
                 "data-exercise-chunks",
                 Vec::from_iter(program.files_of([WORKBENCH].into_iter())).join(" "),

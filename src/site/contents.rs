@@ -67,7 +67,7 @@ impl Contents {
 
     /// Whether the site has the page that an address leads to. Other sites are taken on trust.
     pub(crate) fn has_page(&self, address: &str) -> bool {
-        is_elsewhere(address) || self.pages.contains(&Target::of(address).page)
+        address.starts_with("https://") || self.pages.contains(&Target::of(address).page)
     }
 
     /// Reports an address that leads nowhere, or to a place that its page lacks.
@@ -145,10 +145,6 @@ impl Target<'_> {
             None => Target { page: page.into(), fragment },
         }
     }
-}
-
-fn is_elsewhere(address: &str) -> bool {
-    address.starts_with("https://")
 }
 
 /// The lesson's exercise of this level.

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use crate::base::Compiled;
-use crate::boot_tags;
+use crate::boot_tags::{self, Release};
+use crate::lessons;
 use crate::outline::Outline;
 use crate::program::Program;
 
@@ -46,7 +47,8 @@ impl Preview {
             Some(page) => Ok(String::from_utf8_lossy(page).into_owned()),
             None => unwritten.write(path, files)?,
         };
-        let release = boot_tags::Release::new(layout, lessons, &self.program, false, files);
+        let (program, lessons_version) = (&self.program, lessons::version(files));
+        let release = Release { layout, program, lessons, lessons_version, offline: false };
         let page =
             page.and_then(|page| boot_tags::complete(path, &page, &self.id, &release, files));
         written().insert(path.into(), page.clone());

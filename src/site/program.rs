@@ -14,6 +14,10 @@ const MANIFEST: &str = "program.json";
 
 /// The name of the workbench's chunk.
 pub const WORKBENCH: &str = "workbench";
+/// The chunk with the code that simulates the start page's first run.
+pub const OPENING: &str = "opening";
+/// The chunk with the start page's stage.
+pub const STAGE: &str = "playground";
 /// The chunk that draws the insides of each system with a chunk.
 const SHAPES: &str = "shapes";
 
@@ -55,14 +59,9 @@ impl Program {
             .collect()
     }
 
-    /// The chunk files with the code that simulates the start page's first run.
-    pub(crate) fn opening_files(&self) -> &[String] {
-        self.chunks.get("opening").map_or(&[], Vec::as_slice)
-    }
-
-    /// The files with the start page's stage.
-    pub(crate) fn playground_files(&self) -> &[String] {
-        self.chunks.get("playground").map_or(&[], Vec::as_slice)
+    /// The files of one chunk, separated by spaces.
+    pub(crate) fn listed_files(&self, chunk: &str) -> String {
+        self.chunks.get(chunk).map(|files| files.join(" ")).unwrap_or_default()
     }
 
     /// Notes the paths in a base.

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use lockscope_cluster::{Cluster, Moment};
-use lockscope_diagram::timing::{self, LabelSet};
+use lockscope_diagram::timing::{self, LabelSet, Options, Room, TimeAxis};
 use lockscope_diagram::{Element, tag, text_tag};
 use lockscope_documents::prose::plain;
 use serde::Serialize;
@@ -25,6 +25,11 @@ pub const LABEL_SETS: [LabelSet; 4] = [
     LabelSet { class: "at-4", width: 700, size: 14 },
 ];
 
+/// How the articles draw a timing diagram.
+pub fn timing_options(axis: TimeAxis, label_sets: &[LabelSet], shows_tokens: bool) -> Options<'_> {
+    Options { axis, gutter: GUTTER, label_sets, shows_tokens, room: Room::Ample }
+}
+
 /// The pictures of a figure.
 pub struct Pictures {
     /// For each design and value, the content of the picture's element.
@@ -38,13 +43,7 @@ impl Pictures {
         let designs = figure.trials.iter();
         match (&figure.source.picture, figure.axis) {
             (&Picture::Timing { tokens, .. }, Some(axis)) => {
-                let options = timing::Options {
-                    axis,
-                    gutter: GUTTER,
-                    label_sets: &LABEL_SETS,
-                    shows_tokens: tokens,
-                    room: timing::Room::Ample,
-                };
+                let options = timing_options(axis, &LABEL_SETS, tokens);
                 let diagrams = Vec::from_iter(designs.map(|trials| {
                     timing::draw(
                         &Vec::from_iter(trials.iter().map(|trial| &*trial.run)),

@@ -1,13 +1,14 @@
 //! An article's page, and the pages that show one figure each.
 
 use lockscope_diagram::{Element, tag, text_tag};
+use lockscope_documents::handout::patterns;
 use lockscope_documents::prose::plain;
 
 use super::figure::FigureMarkup;
 use super::prose;
 use super::source::{Article, FigureSource, Section, Text};
 use crate::pages::elements::link;
-use crate::pages::{LISTINGS, Shell, html, page, page_without_header, report};
+use crate::pages::{LISTINGS, Shell, document, html, page, report};
 
 /// An article. `figure` supplies each figure and file by the name that the text gives it.
 pub fn article_page(
@@ -71,7 +72,7 @@ pub fn file_in_text(name: &str, content: &str) -> Element {
     tag("div", "listing", [link, code.with("role", "group").with("aria-label", name)])
 }
 
-/// One figure, for an iframe. `home` is the page of its article.
+/// One figure, for an iframe, and so without a header. `home` is the page of its article.
 pub fn figure_page(
     source: &FigureSource,
     markup: &FigureMarkup,
@@ -84,5 +85,5 @@ pub fn figure_page(
         markup.alone(home),
     ];
     let main = tag("main", "article is-one-figure", parts);
-    page_without_header(shell, &source.title, &source.setup, main)
+    document(shell, &source.title, &source.setup, "", [patterns(), main])
 }

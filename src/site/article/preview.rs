@@ -4,7 +4,7 @@ use lockscope_diagram::timing::{self, LabelSet, OutcomeKind};
 use lockscope_diagram::{Element, still_svg, text_tag};
 
 use super::control::{Cell, Track, cells};
-use super::frames::GUTTER;
+use super::frames::{GUTTER, timing_options};
 use super::simulate::Simulated;
 
 /// The usual shape of a preview is 1200 by 630. These are the sizes before it is scaled to that.
@@ -24,13 +24,7 @@ pub fn svg(title: &str, figure: &Simulated) -> String {
     ];
     if let Some(axis) = figure.axis {
         let label_sets = &[LabelSet { class: "", width: PLOT, size: 14 }];
-        let options = timing::Options {
-            axis,
-            gutter: GUTTER,
-            label_sets,
-            shows_tokens: false,
-            room: timing::Room::Ample,
-        };
+        let options = timing_options(axis, label_sets, false);
         let diagram = timing::draw(&[&figure.trials[0][figure.shown].run], 0, &options).remove(0);
         let band = cells(&figure.trials[0])
             .into_iter()

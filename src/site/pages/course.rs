@@ -182,7 +182,7 @@ impl Course {
 
     /// Gives a course without groups the order of its chapters.
     pub(super) fn with_groups_of_chapters(mut self) -> Course {
-        if self.groups.is_empty() {
+        if self.groups.is_empty() && !self.chapters.is_empty() {
             self.groups = groups_of(&self.chapters);
         }
         self
@@ -316,9 +316,6 @@ impl Course {
 /// The order of a course with chapters, as groups: the core first, and then each chapter's deeper
 /// lessons. *Next lesson* follows it, and a site that borrows these lessons lists them like this.
 fn groups_of(chapters: &[Chapter]) -> Vec<Group> {
-    if chapters.is_empty() {
-        return Vec::new();
-    }
     let group = |title: &str, lessons| Group { title: title.into(), lessons, ..Group::default() };
     let core = group("The core", chapters.iter().map(|chapter| chapter.core.clone()).collect());
     // The last of them must not lead on to a lesson outside the chapters.

@@ -28,7 +28,7 @@ const ALL_EVIDENCE: &str = "All recordings and rules";
 const STEP_HEAD: [&str; 5] = ["Step", "Who", "Asked", "Answered", "Simulated"];
 const SAME: &str = "the same";
 /// The folder of transcripts that were written instead of recorded.
-const BY_HAND: &str = "by-hand";
+const BY_HAND: &str = "by-hand/";
 
 /// A transcript and its replay result.
 #[derive(Clone, Debug)]
@@ -47,13 +47,9 @@ impl Recording {
         Recording { name, transcript, played }
     }
 
-    fn folder(&self) -> &str {
-        self.name.split_once('/').map_or("", |(folder, _)| folder)
-    }
-
     /// The system that answered, or `None` for a transcript that was written by hand.
     fn server(&self) -> Option<&str> {
-        (self.folder() != BY_HAND).then_some(&self.transcript.system)
+        (!self.name.starts_with(BY_HAND)).then_some(&self.transcript.system)
     }
 
     /// The server's name and version, without that of its package.
@@ -126,12 +122,9 @@ pub fn evidence_page(recordings: &[Recording], shell: &Shell<'_>) -> String {
         }
     }
     let deviations = deviations().map(|deviation| text_tag("li", "", deviation));
-    let mut servers = Vec::new();
-    for server in recordings.iter().map(Recording::server) {
-        if !servers.contains(&server) {
-            servers.push(server);
-        }
-    }
+    let mut servers = Vec::from_iter(recordings.iter().map(Recording::server));
+    let mut seen = BTreeSet::new();
+    servers.retain(|server| seen.insert(*server));
     servers.sort_by_key(Option::is_none);
     let summaries = servers.into_iter().map(|server| server_summary(server, recordings));
     let deviations = details("", DEVIATIONS, [tag("ul", "plain-list", deviations)]);

@@ -48,6 +48,6 @@ pub(crate) use search_index::{SEARCH_INDEX, search_index};
 pub use start_page::start_page;
 pub(crate) use start_page::{SUMMARY_ROUTE, SUMMARY_TITLE, start_page_of};
 pub use static_page::{BUILD_TAGS, Shell};
-pub(crate) use static_page::{page, page_without_header};
+pub(crate) use static_page::{document, page};
 pub use teacher::teacher_page;
 pub(crate) use worksheet::{HAND_OUTS, worksheet_file, worksheet_page};

@@ -32,19 +32,9 @@ pub(crate) fn page(shell: &Shell<'_>, title: &str, about: &str, main: Element) -
     document(shell, title, about, &header(shell.home, false), [patterns(), main])
 }
 
-/// A page that is meant for an iframe on another site.
-pub(crate) fn page_without_header(
-    shell: &Shell<'_>,
-    title: &str,
-    about: &str,
-    main: Element,
-) -> String {
-    document(shell, title, about, "", [patterns(), main])
-}
-
 /// Builds a complete HTML document from the header's HTML and the body's elements. `title` and
 /// `about` also make the preview of a link to it.
-pub(super) fn document(
+pub(crate) fn document(
     shell: &Shell<'_>,
     title: &str,
     about: &str,

@@ -34,8 +34,9 @@ const CAME_TRUE: &str = "(this is what the run does)";
 const DISCUSS: &str = "Talk about it";
 const MOMENTS: &str = "All moments of the story";
 
-/// Builds the sheet. `runs` is indexed by variant.
-fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>]) -> Element {
+/// The teacher's sheet of a lesson.
+pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
+    let runs = &Scenes::of(lesson).runs;
     let sheet = TeacherSheet { lesson, runs };
     let prose = Prose { lesson, links: true };
     let asked = PrintedQuestion::of(lesson, runs);
@@ -52,7 +53,7 @@ fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>]) -> Element {
     let discussion = sheet.discussion(&answered);
     let kicker = format!("{TEACHER} · the whole lesson takes {} min", lesson.minutes);
     let sorted = cards::table(lesson).map(|table| section("", CARDS_SORTED, [table]));
-    tag("main", "handout teacher", [])
+    let main = tag("main", "handout teacher", [])
         .holding([
             text_tag("p", "kicker", kicker),
             text_tag("h1", "", &lesson.title),
@@ -75,7 +76,8 @@ fn teacher(lesson: &Lesson, runs: &[Option<std::rc::Rc<Run>>]) -> Element {
         .holding(real_server::section(lesson))
         .holding(handout::sources(prose))
         .holding([answers])
-        .holding(cards::to_cut(lesson))
+        .holding(cards::to_cut(lesson));
+    page(shell, &format!("{TEACHER}: {}", lesson.title), &lesson.hook, main)
 }
 
 struct TeacherSheet<'l> {
@@ -183,11 +185,4 @@ fn behind(answer: &Answer) -> Element {
     let thought = answer.misconception.as_deref().map(mistaken_belief).map(belief_note);
     let reply = answer.why.as_ref().map(|why| format!(" Your reply: {why}")).unwrap_or_default();
     text_tag("span", "quiet", thought.unwrap_or_default() + &reply)
-}
-
-/// The teacher's sheet of a lesson.
-pub fn teacher_page(lesson: &Lesson, shell: &Shell<'_>) -> String {
-    let runs = Scenes::of(lesson).runs;
-    let title = format!("{TEACHER}: {}", lesson.title);
-    page(shell, &title, &lesson.hook, teacher(lesson, &runs))
 }

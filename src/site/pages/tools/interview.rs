@@ -146,15 +146,12 @@ impl Interview {
     /// The questions for tonight, and the others.
     pub(super) fn groups(&self) -> [Vec<&Question>; 2] {
         let others = self.questions.iter().filter(|question| !self.tonight.contains(&question.id));
-        [self.tonight.iter().filter_map(|id| self.question(id)).collect(), others.collect()]
+        let named = |id: &String| self.questions.iter().find(|question| question.id == *id);
+        [self.tonight.iter().filter_map(named).collect(), others.collect()]
     }
 
     pub(super) fn diagrams(&self) -> impl Iterator<Item = &Whiteboard> {
         self.sheet.iter().flat_map(|sheet| &sheet.diagrams).chain(&self.diagrams)
-    }
-
-    fn question(&self, id: &str) -> Option<&Question> {
-        self.questions.iter().find(|question| question.id == id)
     }
 }
 

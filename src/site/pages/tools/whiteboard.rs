@@ -186,11 +186,8 @@ fn ends(run: &Run, id: EventId, drawn: Drawn) -> Vec<[ProcId; 2]> {
             let arrival = past.find(|earlier| {
                 earlier.node == event.node && matches!(earlier.what, What::Deliver(_))
             });
-            Vec::from_iter(
-                arrival.and_then(|arrival| {
-                    Some([record.message(arrival.message()?).from, event.node])
-                }),
-            )
+            let sender = arrival.and_then(|arrival| Some(record.message(arrival.message()?).from));
+            Vec::from_iter(sender.map(|sender| [sender, event.node]))
         }
     }
 }
