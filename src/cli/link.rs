@@ -58,7 +58,20 @@ pub fn command(options: &Options) -> Result<Report, Report> {
     }
     let event = event(&run, options.at.as_deref());
     let event = event.map_err(|why| Report::usage(format!("--at: {why}")))?;
-    Ok(Report::done(link(options, &lesson, own_seed, &run, event) + "\n"))
+    // A link that names no run would open the race.
+    let first = args.variant == BASE && options.level.is_none() && lesson.race.is_none();
+    let own_edits = lesson.variant(&args.variant).into_iter().flat_map(|variant| &variant.edits);
+    let edits = own_edits.map(|edit| edit.text.clone()).chain(args.edits.clone());
+    let link = Link {
+        variant: (!first).then(|| args.variant.clone()),
+        level: options.level.map(|l| l.word().into()),
+        seed: args.seed.filter(|seed| *seed != own_seed),
+        event,
+        edits: (!args.edits.is_empty()).then(|| edits.collect()),
+        ..Link::default()
+    };
+    let base = options.base.as_deref().and_then(|base| base.split('#').next()).unwrap_or_default();
+    Ok(Report::done(format!("{base}{}\n", fragment(&lesson, &run, link))))
 }
 
 /// Resolves an event number or an event name to an event number.
@@ -73,32 +86,6 @@ fn event(run: &Run, at: Option<&str>) -> Result<Option<u32>, String> {
         )),
         Err(_) => anchor(run, at).map(|event| Some(event.0)),
     }
-}
-
-fn link(
-    options: &Options,
-    lesson: &Lesson,
-    own_seed: u64,
-    run: &Run,
-    event: Option<u32>,
-) -> String {
-    let lesson_args = &options.lesson_args;
-    let Some(variant) = lesson.variant(&lesson_args.variant) else { return String::new() };
-    // A link that names no run would open the race.
-    let first = lesson_args.variant == BASE && options.level.is_none() && lesson.race.is_none();
-    let mut edits: Vec<String> = variant.edits.iter().map(|e| e.text.clone()).collect();
-    edits.extend_from_slice(&lesson_args.edits);
-    let seed = lesson.scenario.seed;
-    let link = Link {
-        variant: (!first).then(|| lesson_args.variant.clone()),
-        level: options.level.map(|l| l.word().into()),
-        seed: (seed != own_seed).then_some(seed),
-        event,
-        edits: (!lesson_args.edits.is_empty()).then_some(edits),
-        ..Link::default()
-    };
-    let base = options.base.as_deref().and_then(|base| base.split('#').next()).unwrap_or_default();
-    format!("{base}{}", fragment(lesson, run, link))
 }
 
 /// The fragment that opens a run with any edits. `None` for a bare scenario, which has no page.

@@ -1,7 +1,7 @@
 //! Checks the commands that a lesson gives for a real server.
 
 use lockscope_conformance as conformance;
-use lockscope_lesson::{Checked, Lesson, Located, SourcePosition};
+use lockscope_lesson::{Checked, Lesson, Located};
 
 /// Runs a lesson's real-server commands on simulated servers, and compares the output.
 pub fn add_to(mut checked: Checked, lesson: &Lesson) -> Checked {
@@ -10,19 +10,17 @@ pub fn add_to(mut checked: Checked, lesson: &Lesson) -> Checked {
         for (line, printed) in server.lines.iter().zip(conformance::run_shell(&lines)) {
             let expected = line.prints.as_ref().map_or("", |prints| prints.text.as_str());
             let place = line.prints.as_ref().map_or(line.text.place, |prints| prints.place);
-            let mut wrong = |place: SourcePosition, message: String| {
-                checked.failed.push(Located { place, message });
-            };
-            match printed {
-                Ok(printed) if printed == expected => checked.passed += 1,
-                Ok(printed) => {
-                    wrong(
-                        place,
-                        format!("a simulated server prints {printed:?}, expected {expected:?}"),
-                    );
+            let (place, message) = match printed {
+                Ok(printed) if printed == expected => {
+                    checked.passed += 1;
+                    continue;
                 }
-                Err(what) => wrong(line.text.place, format!("not modelled: {what}")),
-            }
+                Ok(printed) => {
+                    (place, format!("a simulated server prints {printed:?}, expected {expected:?}"))
+                }
+                Err(what) => (line.text.place, format!("not modelled: {what}")),
+            };
+            checked.failed.push(Located { place, message });
         }
     }
     checked

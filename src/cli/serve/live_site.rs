@@ -48,7 +48,7 @@ impl LiveSite {
         } else if let Some(page) = path.strip_prefix(NEWS).filter(|_| self.reloads) {
             Some(self.news(page).into())
         } else if path.ends_with(".html") {
-            self.page(path).map(|page| self.with_script(page).into())
+            Some(self.with_script(self.page(path)?.as_deref().unwrap_or(BLANK_PAGE)).into())
         } else {
             self.preview()?.file(path)
         }
@@ -63,44 +63,30 @@ impl LiveSite {
         self.newest().preview.clone()
     }
 
-    fn page(&self, path: &str) -> Option<Page> {
-        let Some(preview) = self.preview() else { return Some(Page::blank(None)) };
-        Some(match preview.page(path)? {
-            Ok(html) => Page { html, problem: None },
-            Err(problem) => Page::blank(Some(problem)),
-        })
+    /// A page, or why it cannot be written.
+    fn page(&self, path: &str) -> Option<Result<String, String>> {
+        self.preview().map_or_else(|| Some(Ok(BLANK_PAGE.into())), |preview| preview.page(path))
     }
 
-    fn with_script(&self, page: Page) -> String {
+    fn with_script(&self, html: &str) -> String {
         if !self.reloads {
-            return page.html;
+            return html.into();
         }
-        let address = format!("/{}?version={}", SCRIPT.0, page.version());
+        let address = format!("/{}?version={}", SCRIPT.0, version(html));
         let tag = format!("<script type=\"module\" src=\"{address}\"></script></head>");
-        page.html.replacen("</head>", &tag, 1)
+        html.replacen("</head>", &tag, 1)
     }
 
     fn news(&self, path: &str) -> String {
         let page = self.page(path).or_else(|| self.page(NOT_FOUND));
-        let version = page.as_ref().map(Page::version);
+        let version = page.as_ref().map(|page| version(page.as_deref().unwrap_or(BLANK_PAGE)));
         let mut problems = self.newest().problems.clone();
-        problems.extend(page.and_then(|page| page.problem));
+        problems.extend(page.and_then(Result::err));
         json!({ "version": version, "problems": problems }).to_string()
     }
 }
 
-struct Page {
-    html: String,
-    problem: Option<String>,
-}
-
-impl Page {
-    fn blank(problem: Option<String>) -> Page {
-        Page { html: BLANK_PAGE.into(), problem }
-    }
-
-    /// The version depends only on the text. A restarted server therefore reloads only a page that differs.
-    fn version(&self) -> String {
-        content_hash([self.html.as_bytes()])
-    }
+/// The version depends only on the text. A restarted server therefore reloads only a page that differs.
+fn version(html: &str) -> String {
+    content_hash([html.as_bytes()])
 }
