@@ -1,6 +1,6 @@
 //! Runs a race: one script of faults on each design, and the searches over all pauses and crashes.
 
-use lockscope_core::run::{Run, ScenarioError};
+use lockscope_core::run::Run;
 use lockscope_core::search::{HarmCounter, HarmCounts};
 use lockscope_core::systems::Registry;
 use serde::Serialize;
@@ -149,7 +149,9 @@ impl RaceSearch {
     pub fn step(&mut self, lesson: &Lesson, race: &Race) -> bool {
         let Some(design) = race.designs.get(self.counts.len()) else { return false };
         if self.counter.is_none() {
-            self.counter = counter(lesson, &design.text).ok();
+            let compiled = lesson.compile(&design.text, &[]);
+            self.counter =
+                compiled.and_then(|own| HarmCounter::new(&own, Registry::standard())).ok();
         }
         // A search that cannot start counts as incomplete.
         let counts = self.counter.as_mut().map_or(Some(HarmCounts::default()), HarmCounter::step);
@@ -159,8 +161,4 @@ impl RaceSearch {
         }
         true
     }
-}
-
-fn counter(lesson: &Lesson, design: &str) -> Result<HarmCounter, Vec<ScenarioError>> {
-    HarmCounter::new(&lesson.compile(design, &[])?, Registry::standard())
 }

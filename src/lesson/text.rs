@@ -83,12 +83,14 @@ impl Block {
 
     /// Whether the block contains a link that runs this variant.
     pub fn links_to(&self, variant: &str) -> bool {
-        self.any(&|i| matches!(i, Inline::Link(LinkTarget::Run(name), _) if name == variant))
+        self.links().iter().any(|(to, _)| matches!(to, LinkTarget::Run(name) if name == variant))
     }
 
     /// Whether the block cites this evidence.
     pub fn refers_to(&self, evidence: &str) -> bool {
-        self.any(&|i| matches!(i, Inline::Evidence(id) if id == evidence))
+        let mut found = false;
+        self.visit(&mut |i| found |= matches!(i, Inline::Evidence(id) if id == evidence));
+        found
     }
 
     /// Whether the block is a paragraph with only links to runs. Such links render as a row.
@@ -99,12 +101,6 @@ impl Block {
             Inline::Text(text) => text.trim().is_empty(),
             _ => false,
         })
-    }
-
-    fn any(&self, is: &dyn Fn(&Inline) -> bool) -> bool {
-        let mut found = false;
-        self.visit(&mut |inline| found |= is(inline));
-        found
     }
 
     fn visit<'b>(&'b self, tell: &mut dyn FnMut(&'b Inline)) {

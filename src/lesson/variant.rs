@@ -153,32 +153,26 @@ impl Variant {
             let rows = std::mem::take(&mut scenario.rows).into_iter();
             scenario.rows = rows.filter(|(table, _)| self.tables.contains_key(table)).collect();
         }
-        if !self.rows.is_empty() {
-            scenario.rows = self.rows.clone();
-        }
-        if self.final_condition.is_some() {
-            scenario.final_condition.clone_from(&self.final_condition);
-        }
-        if !self.locks.is_empty() {
-            scenario.locks = self.locks.clone();
-        }
-        if !self.resources.is_empty() {
-            scenario.resources = self.resources.clone();
-        }
+        replace_if_given(&mut scenario.rows, &self.rows);
+        replace_if_given(&mut scenario.locks, &self.locks);
+        replace_if_given(&mut scenario.resources, &self.resources);
+        replace_if_given(&mut scenario.cells, &self.cells);
+        replace_if_given(&mut scenario.invariant, &self.invariant);
+        replace_if_given(&mut scenario.final_condition, &self.final_condition);
         scenario.settings.extend(self.settings.clone());
         scenario.clients.extend(self.clients.clone());
         scenario.steps.extend(self.steps.clone());
         scenario.labels.extend(self.labels.clone());
-        if !self.cells.is_empty() {
-            scenario.cells.clone_from(&self.cells);
-        }
         if self.currency.is_some() {
             scenario.currency = self.currency.clone().filter(|sign| sign != "none");
         }
         scenario.gateway |= self.gateway;
-        if self.invariant.is_some() {
-            scenario.invariant.clone_from(&self.invariant);
-        }
         scenario
+    }
+}
+
+fn replace_if_given<T: Clone + Default + PartialEq>(inherited: &mut T, own: &T) {
+    if *own != T::default() {
+        inherited.clone_from(own);
     }
 }

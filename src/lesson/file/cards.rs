@@ -1,6 +1,6 @@
 //! Parses the cards to sort in the front matter.
 
-use super::toml_reader::{FrontMatterReader, TomlValue};
+use super::toml_reader::{Fields, FrontMatterReader, TomlValue};
 use crate::model::{Card, Class};
 
 /// The maximum number of cards in a lesson. Learners would not sort more.
@@ -8,7 +8,7 @@ pub const MOST_CARDS: usize = 16;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn cards(&mut self, value: &TomlValue<'_>) -> Option<Vec<Card>> {
-        let cards = self.list(value, "tables `[[card]]`", Self::card)?;
+        let cards = self.table_list(value, "tables `[[card]]`", "this card", Self::card)?;
         self.within(value, cards.len(), "cards", 0..=MOST_CARDS);
         for tray in Class::ALL {
             if !cards.iter().any(|c| c.tray == tray) {
@@ -19,14 +19,12 @@ impl FrontMatterReader<'_, '_> {
         Some(cards)
     }
 
-    fn card(&mut self, value: &TomlValue<'_>) -> Option<Card> {
-        let mut f = self.table(value, "this card")?;
-        let text = self.required(&mut f, "text", Self::words);
-        let tray = self.required(&mut f, "tray", Self::class);
-        let variant = self.required(&mut f, "variant", Self::line);
-        let misconception = self.optional(&mut f, "misconception", Self::misconception);
-        let why = self.required(&mut f, "why", Self::words);
-        self.rest(f);
+    fn card(&mut self, f: &mut Fields<'_, '_>) -> Option<Card> {
+        let text = self.required(f, "text", Self::words);
+        let tray = self.required(f, "tray", Self::class);
+        let variant = self.required(f, "variant", Self::line);
+        let misconception = self.optional(f, "misconception", Self::misconception);
+        let why = self.required(f, "why", Self::words);
         Some(Card {
             text: text?,
             tray: tray?,

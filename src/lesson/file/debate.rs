@@ -2,7 +2,7 @@
 
 use lockscope_core::sim::list;
 
-use super::toml_reader::{FrontMatterReader, TomlValue, short};
+use super::toml_reader::{Fields, FrontMatterReader, TomlValue, short};
 use super::validate::{Checker, unknown_variant};
 use crate::debate::{DebatePoint, Pin, PointRun, Ruling};
 use crate::model::Lesson;
@@ -16,7 +16,7 @@ const MOST_SHOWN: usize = 8;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn debate(&mut self, value: &TomlValue<'_>) -> Option<Vec<DebatePoint>> {
-        let points = self.list(value, "tables `[[debate]]`", Self::point)?;
+        let points = self.table_list(value, "tables `[[debate]]`", "this point", Self::point)?;
         self.within(value, points.len(), "points", 0..=MOST_POINTS);
         let mut speakers: Vec<&str> = points.iter().map(|point| point.by.as_str()).collect();
         speakers.sort_unstable();
@@ -28,17 +28,15 @@ impl FrontMatterReader<'_, '_> {
         Some(points)
     }
 
-    fn point(&mut self, value: &TomlValue<'_>) -> Option<DebatePoint> {
-        let mut f = self.table(value, "this point")?;
-        let id = self.required(&mut f, "id", Self::short_name);
-        let by = self.required(&mut f, "by", Self::words);
-        let title = self.required(&mut f, "title", Self::words);
-        let claim = self.required(&mut f, "claim", Self::words);
-        let runs = self.required(&mut f, "runs", Self::shown);
-        let answers = self.optional(&mut f, "answers", Self::short_names).unwrap_or_default();
-        let gave_up = self.optional(&mut f, "gave_up", Self::words);
-        let evidence = self.required(&mut f, "evidence", Self::id);
-        self.rest(f);
+    fn point(&mut self, f: &mut Fields<'_, '_>) -> Option<DebatePoint> {
+        let id = self.required(f, "id", Self::short_name);
+        let by = self.required(f, "by", Self::words);
+        let title = self.required(f, "title", Self::words);
+        let claim = self.required(f, "claim", Self::words);
+        let runs = self.required(f, "runs", Self::shown);
+        let answers = self.optional(f, "answers", Self::short_names).unwrap_or_default();
+        let gave_up = self.optional(f, "gave_up", Self::words);
+        let evidence = self.required(f, "evidence", Self::id);
         Some(DebatePoint {
             id: id?,
             by: by?,
@@ -52,11 +50,9 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn shown(&mut self, value: &TomlValue<'_>) -> Option<Vec<PointRun>> {
-        let shown = self.list(value, "a list of runs", |reader, value| {
-            let mut f = reader.table(value, "this run")?;
-            let variant = reader.required(&mut f, "variant", Self::line);
-            let shows = reader.required(&mut f, "shows", Self::words);
-            reader.rest(f);
+        let shown = self.table_list(value, "a list of runs", "this run", |reader, f| {
+            let variant = reader.required(f, "variant", Self::line);
+            let shows = reader.required(f, "shows", Self::words);
             Some(PointRun { variant: variant?, shows: shows? })
         })?;
         self.within(value, shown.len(), "runs", 1..=MOST_SHOWN);
@@ -74,13 +70,11 @@ impl FrontMatterReader<'_, '_> {
     }
 
     pub(super) fn rulings(&mut self, value: &TomlValue<'_>) -> Option<Vec<Ruling>> {
-        self.list(value, "tables `[[verdict]]`", |reader, value| {
-            let mut f = reader.table(value, "this verdict")?;
-            let when = reader.required(&mut f, "when", Self::words);
-            let correctness = reader.required(&mut f, "correctness", Self::line);
-            let efficiency = reader.required(&mut f, "efficiency", Self::line);
-            let says = reader.required(&mut f, "says", Self::words);
-            reader.rest(f);
+        self.table_list(value, "tables `[[verdict]]`", "this verdict", |reader, f| {
+            let when = reader.required(f, "when", Self::words);
+            let correctness = reader.required(f, "correctness", Self::line);
+            let efficiency = reader.required(f, "efficiency", Self::line);
+            let says = reader.required(f, "says", Self::words);
             Some(Ruling {
                 when: when?,
                 correctness: correctness?,

@@ -5,11 +5,9 @@ use crate::model::Defence;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn defences(&mut self, value: &TomlValue<'_>) -> Option<Vec<Defence>> {
-        self.list(value, "tables `[[defence]]`", |reader, value| {
-            let mut f = reader.table(value, "this `[[defence]]`")?;
-            let title = reader.required(&mut f, "title", Self::words);
-            let edit = reader.required(&mut f, "edit", Self::line);
-            reader.rest(f);
+        self.table_list(value, "tables `[[defence]]`", "this `[[defence]]`", |reader, f| {
+            let title = reader.required(f, "title", Self::words);
+            let edit = reader.required(f, "edit", Self::line);
             Some(Defence { title: title?, edit: edit? })
         })
     }

@@ -7,14 +7,11 @@ use crate::evidence::Evidence;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn evidence(&mut self, value: &TomlValue<'_>) -> Option<Vec<Evidence>> {
-        self.list(value, "tables `[[evidence]]`", |reader, value| {
-            let mut f = reader.table(value, "this evidence")?;
-            let id = reader.required(&mut f, "id", Self::id);
-            let kind =
-                reader.required(&mut f, "kind", |r, v| r.choice(v, &Basis::ALL, Basis::word));
-            let says = reader.required(&mut f, "says", Self::words);
-            let place = reader.required(&mut f, "where", Self::words);
-            reader.rest(f);
+        self.table_list(value, "tables `[[evidence]]`", "this evidence", |reader, f| {
+            let id = reader.required(f, "id", Self::id);
+            let kind = reader.required(f, "kind", |r, v| r.choice(v, &Basis::ALL, Basis::word));
+            let says = reader.required(f, "says", Self::words);
+            let place = reader.required(f, "where", Self::words);
             Some(Evidence { id: id?, kind: kind?, says: says?, place: place? })
         })
     }

@@ -1,11 +1,9 @@
 //! Parses the top-level keys of a lesson's TOML front matter.
 
 use lockscope_core::run::link::FIRST_EDITION;
-use toml::Spanned;
 use toml::de::DeTable;
 
 use super::grammar::fault_words;
-use super::source::Source;
 use super::toml_reader::{Fields, FrontMatterReader, TomlValue};
 use super::variants::default_base;
 use crate::beat::PictureKind;
@@ -14,17 +12,12 @@ use crate::model::{Class, Lesson};
 pub const MOST_MENU_FAULTS: usize = 4;
 pub const MOST_MINUTES: u32 = 60;
 
-/// Reads the TOML tree into a lesson without its text, and reports errors to `source`.
-/// Offsets in the tree are relative to `base`.
-///
-/// Missing values that the scenario does not need get defaults. The same pass can then find the
-/// scenario's own errors.
-pub fn front(source: &mut Source<'_>, tree: &Spanned<DeTable<'_>>, base: usize) -> Option<Lesson> {
-    FrontMatterReader { source, base }.front(tree.get_ref())
-}
-
 impl FrontMatterReader<'_, '_> {
-    fn front(&mut self, table: &DeTable<'_>) -> Option<Lesson> {
+    /// Reads the TOML tree into a lesson without its text.
+    ///
+    /// Missing values that the scenario does not need get defaults. The same pass can then find the
+    /// scenario's own errors.
+    pub(super) fn front(&mut self, table: &DeTable<'_>) -> Option<Lesson> {
         let mut f = Fields::root(table);
         let id = self.required_to_publish(&mut f, "id", Self::id);
         let edition = self.optional(&mut f, "edition", Self::edition).unwrap_or(FIRST_EDITION);

@@ -71,19 +71,17 @@ pub fn beat(source: &mut Source<'_>, heading: Range<usize>) -> Option<BeatDraft>
         beside: beside.map(|(name, _)| name.into()),
         deeper: false,
     };
-    let [variant_byte, do_byte, goal_byte, mark_byte, on_byte, beside_byte] =
-        [variant, leads_to, goal, mark, on, beside]
-            .map(|found| found.map_or(heading_byte, |(_, byte)| byte));
+    let byte_of = |found: Attribute<'_>| found.map_or(heading_byte, |(_, byte)| byte);
     Some(BeatDraft {
         beat,
         heading_byte,
         at_byte,
-        variant_byte,
-        do_byte,
-        goal_byte,
-        mark_byte,
-        on_byte,
-        beside_byte,
+        variant_byte: byte_of(variant),
+        do_byte: byte_of(leads_to),
+        goal_byte: byte_of(goal),
+        mark_byte: byte_of(mark),
+        on_byte: byte_of(on),
+        beside_byte: byte_of(beside),
         shows_timing,
     })
 }

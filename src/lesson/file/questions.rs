@@ -7,17 +7,15 @@ use crate::variant::BASE;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn predictions(&mut self, value: &TomlValue<'_>) -> Option<Vec<Predict>> {
-        self.list(value, "tables `[[predict]]`", |reader, value| {
-            let mut f = reader.table(value, "this prediction")?;
-            let id = reader.required(&mut f, "id", Self::id);
-            let question = reader.required(&mut f, "question", Self::words);
-            let at = reader.required(&mut f, "at", Self::line);
-            let variant = reader.optional(&mut f, "variant", Self::id);
-            let answers = reader.required(&mut f, "answers", Self::answers);
-            let shown = reader.required(&mut f, "shown", Self::line);
-            let look = reader.optional(&mut f, "look", Self::truth).unwrap_or_default();
-            let why = reader.required(&mut f, "why", Self::words);
-            reader.rest(f);
+        self.table_list(value, "tables `[[predict]]`", "this prediction", |reader, f| {
+            let id = reader.required(f, "id", Self::id);
+            let question = reader.required(f, "question", Self::words);
+            let at = reader.required(f, "at", Self::line);
+            let variant = reader.optional(f, "variant", Self::id);
+            let answers = reader.required(f, "answers", Self::answers);
+            let shown = reader.required(f, "shown", Self::line);
+            let look = reader.optional(f, "look", Self::truth).unwrap_or_default();
+            let why = reader.required(f, "why", Self::words);
             Some(Predict {
                 id: id?,
                 question: question?,
@@ -32,13 +30,11 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn answers(&mut self, value: &TomlValue<'_>) -> Option<Vec<Answer>> {
-        let answers = self.list(value, "a list of answers", |reader, value| {
-            let mut f = reader.table(value, "this answer")?;
-            let text = reader.required(&mut f, "text", Self::words);
-            let when = reader.required(&mut f, "when", Self::line);
-            let misconception = reader.optional(&mut f, "misconception", Self::belief);
-            let why = reader.optional(&mut f, "why", Self::words);
-            reader.rest(f);
+        let answers = self.table_list(value, "a list of answers", "this answer", |reader, f| {
+            let text = reader.required(f, "text", Self::words);
+            let when = reader.required(f, "when", Self::line);
+            let misconception = reader.optional(f, "misconception", Self::belief);
+            let why = reader.optional(f, "why", Self::words);
             Some(Answer { text: text?, when: when?, misconception, why })
         })?;
         self.within(value, answers.len(), "answers", 2..=4);
@@ -60,12 +56,10 @@ impl FrontMatterReader<'_, '_> {
     }
 
     pub(super) fn recalls(&mut self, value: &TomlValue<'_>) -> Option<Vec<Recall>> {
-        self.list(value, "tables `[[recall]]`", |reader, value| {
-            let mut f = reader.table(value, "this recall item")?;
-            let question = reader.required(&mut f, "question", Self::words);
-            let answer = reader.required(&mut f, "answer", Self::words);
-            let from = reader.optional(&mut f, "from", |r, v| r.id(v).and_then(|_| r.line(v)));
-            reader.rest(f);
+        self.table_list(value, "tables `[[recall]]`", "this recall item", |reader, f| {
+            let question = reader.required(f, "question", Self::words);
+            let answer = reader.required(f, "answer", Self::words);
+            let from = reader.optional(f, "from", |r, v| r.id(v).and_then(|_| r.line(v)));
             Some(Recall { question: question?, answer: answer?, from })
         })
     }

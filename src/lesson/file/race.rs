@@ -1,6 +1,6 @@
 //! Parses the race in the front matter.
 
-use super::toml_reader::{FrontMatterReader, TomlValue};
+use super::toml_reader::{Fields, FrontMatterReader, TomlValue};
 use crate::race::{FaultScript, Race};
 
 const MOST_DESIGNS: usize = 12;
@@ -22,7 +22,12 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn fault_scripts(&mut self, value: &TomlValue<'_>) -> Option<Vec<FaultScript>> {
-        let scripts = self.list(value, "tables `[[race.script]]`", Self::fault_script)?;
+        let scripts = self.table_list(
+            value,
+            "tables `[[race.script]]`",
+            "this `[[race.script]]`",
+            Self::fault_script,
+        )?;
         self.within(value, scripts.len(), "scripts", 1..=MOST_SCRIPTS);
         for (index, script) in scripts.iter().enumerate() {
             let same = |s: &FaultScript| s.id.text == script.id.text || s.edits == script.edits;
@@ -34,17 +39,15 @@ impl FrontMatterReader<'_, '_> {
         Some(scripts)
     }
 
-    fn fault_script(&mut self, value: &TomlValue<'_>) -> Option<FaultScript> {
-        let mut f = self.table(value, "this `[[race.script]]`")?;
-        let id = self.required(&mut f, "id", |reader, value| {
+    fn fault_script(&mut self, f: &mut Fields<'_, '_>) -> Option<FaultScript> {
+        let id = self.required(f, "id", |reader, value| {
             reader.id(value)?;
             reader.line(value)
         });
-        let title = self.required(&mut f, "title", Self::words);
-        let shows = self.required(&mut f, "shows", Self::words);
-        let edits = self.optional(&mut f, "edits", Self::codes).unwrap_or_default();
-        let correct = self.required(&mut f, "correct", Self::codes);
-        self.rest(f);
+        let title = self.required(f, "title", Self::words);
+        let shows = self.required(f, "shows", Self::words);
+        let edits = self.optional(f, "edits", Self::codes).unwrap_or_default();
+        let correct = self.required(f, "correct", Self::codes);
         Some(FaultScript { id: id?, title: title?, shows: shows?, edits, correct: correct? })
     }
 }

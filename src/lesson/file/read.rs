@@ -6,14 +6,13 @@ use std::path::Path;
 use lockscope_narrate::StoryTerms;
 use toml::de::DeTable;
 
-use super::front_matter::front;
 use super::kind::{FileKind, has_only_scenarios};
 use super::markdown::{body, id_of_stem};
 use super::punctuation::{FENCE, Parts, Trouble, plain};
 use super::source::{Located, Source};
 use super::story_terms::story_terms;
 use super::toml_errors::{CODE_FENCE, PASTED_FENCE, syntax_errors};
-use super::toml_reader::short;
+use super::toml_reader::{FrontMatterReader, short};
 use super::validate::Checker;
 use super::{exported_run, teacher};
 use crate::input;
@@ -245,7 +244,7 @@ fn lesson(
         intro: words.intro.clone(),
         beats: words.beats.iter().map(|draft| draft.beat.clone()).collect(),
         remember: words.remember.clone(),
-        ..front(source, &tree, from)?
+        ..FrontMatterReader { source, base: from }.front(tree.get_ref())?
     };
     if !words.misread {
         teacher::check(source, &lesson.teach, &words);

@@ -11,23 +11,19 @@ pub const MOST_TYPED: usize = 240;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn machines(&mut self, value: &TomlValue<'_>) -> Option<Vec<RealServer>> {
-        self.list(value, "tables `[[machine]]`", |reader, value| {
-            let mut f = reader.table(value, "this `[[machine]]`")?;
-            let title = reader.required(&mut f, "title", Self::words);
-            let needs = reader.required(&mut f, "needs", Self::words);
-            let lines = reader.required(&mut f, "lines", Self::typed_lines);
-            reader.rest(f);
+        self.table_list(value, "tables `[[machine]]`", "this `[[machine]]`", |reader, f| {
+            let title = reader.required(f, "title", Self::words);
+            let needs = reader.required(f, "needs", Self::words);
+            let lines = reader.required(f, "lines", Self::typed_lines);
             Some(RealServer { title: title?, needs: needs?, lines: lines? })
         })
     }
 
     fn typed_lines(&mut self, value: &TomlValue<'_>) -> Option<Vec<Typed>> {
-        let lines = self.list(value, "a list of tables", |reader, value| {
-            let mut f = reader.table(value, "this line")?;
-            let text = reader.required(&mut f, "type", Self::typed);
-            let prints = reader.optional(&mut f, "prints", Self::line);
-            let note = reader.optional(&mut f, "note", Self::words);
-            reader.rest(f);
+        let lines = self.table_list(value, "a list of tables", "this line", |reader, f| {
+            let text = reader.required(f, "type", Self::typed);
+            let prints = reader.optional(f, "prints", Self::line);
+            let note = reader.optional(f, "note", Self::words);
             Some(Typed { text: text?, prints, note })
         })?;
         self.within(value, lines.len(), "lines", 1..=MOST_LINES);

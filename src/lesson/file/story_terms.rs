@@ -148,12 +148,11 @@ impl FrontMatterReader<'_, '_> {
     fn saga(&mut self, value: &TomlValue<'_>, scenarios: &[Scenario]) -> Option<Vec<SagaStep>> {
         let mut cells = Vec::from_iter(scenarios.iter().flat_map(data_names));
         cells.retain(|name| !name.contains('.'));
-        self.list(value, "a list of steps, each below `[[saga]]`", |reader, value| {
-            let mut fields = reader.table(value, "a step of a saga")?;
-            let name = reader.required(&mut fields, "step", Self::short_label);
-            let cell = reader.known_name(&mut fields, "writes", ("a cell", "cells"), &cells);
-            let undo = reader.optional(&mut fields, "undo", Self::short_label);
-            reader.rest(fields);
+        let expected = "a list of steps, each below `[[saga]]`";
+        self.table_list(value, expected, "a step of a saga", |reader, fields| {
+            let name = reader.required(fields, "step", Self::short_label);
+            let cell = reader.known_name(fields, "writes", ("a cell", "cells"), &cells);
+            let undo = reader.optional(fields, "undo", Self::short_label);
             Some(SagaStep { name: name?, cell: cell?, undo })
         })
     }

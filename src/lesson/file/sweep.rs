@@ -2,7 +2,7 @@
 
 use lockscope_core::sim::Table;
 
-use super::toml_reader::{FrontMatterReader, TomlValue};
+use super::toml_reader::{Fields, FrontMatterReader, TomlValue};
 use crate::sweep::{Sweep, SweepLine};
 use crate::variant::BASE;
 
@@ -12,44 +12,45 @@ const MOST_FIGURES: usize = 4;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn sweeps(&mut self, value: &TomlValue<'_>) -> Option<Vec<Sweep>> {
-        self.list(value, "tables `[[sweep]]`", Self::sweep)
+        self.table_list(value, "tables `[[sweep]]`", "this `[[sweep]]`", Self::sweep)
     }
 
-    fn sweep(&mut self, value: &TomlValue<'_>) -> Option<Sweep> {
-        let mut f = self.table(value, "this `[[sweep]]`")?;
-        let id = self.required(&mut f, "id", Self::id);
-        let label = self.required(&mut f, "label", Self::words);
-        let vary = self.required(&mut f, "vary", Self::line);
-        let runs = self.required(&mut f, "runs", Self::whole);
-        let until = self.optional(&mut f, "until", Self::span_text);
-        let lines = self.required(&mut f, "line", |reader, value| {
-            let lines = reader.list(value, "tables `[[sweep.line]]`", Self::sweep_line)?;
+    fn sweep(&mut self, f: &mut Fields<'_, '_>) -> Option<Sweep> {
+        let id = self.required(f, "id", Self::id);
+        let label = self.required(f, "label", Self::words);
+        let vary = self.required(f, "vary", Self::line);
+        let runs = self.required(f, "runs", Self::whole);
+        let until = self.optional(f, "until", Self::span_text);
+        let lines = self.required(f, "line", |reader, value| {
+            let lines = reader.table_list(
+                value,
+                "tables `[[sweep.line]]`",
+                "this `[[sweep.line]]`",
+                Self::sweep_line,
+            )?;
             reader.within(value, lines.len(), "lines", 1..=MOST_LINES).map(|()| lines)
         });
-        let limits = self.optional(&mut f, "limits", Self::limits).unwrap_or_default();
-        let draws = self.optional(&mut f, "draws", Self::codes).unwrap_or_default();
+        let limits = self.optional(f, "limits", Self::limits).unwrap_or_default();
+        let draws = self.optional(f, "draws", Self::codes).unwrap_or_default();
         let draw_label = match draws.is_empty() {
-            true => self.optional(&mut f, "draw_label", Self::words),
-            false => self.required(&mut f, "draw_label", Self::words),
+            true => self.optional(f, "draw_label", Self::words),
+            false => self.required(f, "draw_label", Self::words),
         };
-        let says = self.optional(&mut f, "says", Self::words);
-        self.rest(f);
+        let says = self.optional(f, "says", Self::words);
         let (runs, draw_label) =
             (u32::try_from(runs?).unwrap_or(0), draw_label.unwrap_or_default());
         let (id, label, vary, lines) = (id?, label?, vary?, lines?);
         Some(Sweep { id, label, vary, runs, until, lines, limits, draws, draw_label, says })
     }
 
-    fn sweep_line(&mut self, value: &TomlValue<'_>) -> Option<SweepLine> {
-        let mut f = self.table(value, "this `[[sweep.line]]`")?;
-        let title = self.required(&mut f, "title", Self::words);
-        let variant = self.optional(&mut f, "variant", Self::words).unwrap_or(BASE.into());
-        let edits = self.optional(&mut f, "edits", Self::codes).unwrap_or_default();
-        let figures = self.required(&mut f, "figures", |reader, value| {
+    fn sweep_line(&mut self, f: &mut Fields<'_, '_>) -> Option<SweepLine> {
+        let title = self.required(f, "title", Self::words);
+        let variant = self.optional(f, "variant", Self::words).unwrap_or(BASE.into());
+        let edits = self.optional(f, "edits", Self::codes).unwrap_or_default();
+        let figures = self.required(f, "figures", |reader, value| {
             let figures = reader.codes(value)?;
             reader.within(value, figures.len(), "figures", 1..=MOST_FIGURES).map(|()| figures)
         });
-        self.rest(f);
         Some(SweepLine { title: title?, variant, edits, figures: figures? })
     }
 

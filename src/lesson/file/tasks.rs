@@ -6,15 +6,13 @@ use crate::variant::BASE;
 
 impl FrontMatterReader<'_, '_> {
     pub(super) fn tasks_to_do(&mut self, value: &TomlValue<'_>) -> Option<Vec<LessonTask>> {
-        let mut levels: Vec<Level> = Vec::new();
         let tasks = self.list(value, "tables `[[task]]`", Self::task)?;
-        for task in &tasks {
-            if levels.contains(&task.level) {
+        for (index, task) in tasks.iter().enumerate() {
+            if tasks[..index].iter().any(|earlier| earlier.level == task.level) {
                 let word = task.level.word();
                 let message = format!("found a second task of the level `{word}`");
                 self.wrong(value.span().start, format!("{message}, expected at most one of each"));
             }
-            levels.push(task.level);
         }
         Some(tasks)
     }
@@ -58,12 +56,10 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn steps(&mut self, value: &TomlValue<'_>) -> Option<Vec<TaskStep>> {
-        self.list(value, "a list of steps", |reader, value| {
-            let mut f = reader.table(value, "this step")?;
-            let text = reader.required(&mut f, "text", Self::words);
-            let done = reader.required(&mut f, "done", Self::line);
-            let hint = reader.optional(&mut f, "hint", Self::words);
-            reader.rest(f);
+        self.table_list(value, "a list of steps", "this step", |reader, f| {
+            let text = reader.required(f, "text", Self::words);
+            let done = reader.required(f, "done", Self::line);
+            let hint = reader.optional(f, "hint", Self::words);
             Some(TaskStep { text: text?, done: done?, hint })
         })
     }

@@ -25,14 +25,13 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn script(&mut self, value: &TomlValue<'_>) -> Option<Vec<Cue>> {
-        let script = self.list(value, "a list of tables", |reader, value| {
-            let mut f = reader.table(value, "this line of the script")?;
-            let minute = reader.required(&mut f, "minute", Self::minute);
-            let say = reader.required(&mut f, "say", Self::words);
-            let show = reader.optional(&mut f, "show", Self::line);
-            reader.rest(f);
-            Some(Cue { minute: minute?, say: say?, show })
-        })?;
+        let script =
+            self.table_list(value, "a list of tables", "this line of the script", |reader, f| {
+                let minute = reader.required(f, "minute", Self::minute);
+                let say = reader.required(f, "say", Self::words);
+                let show = reader.optional(f, "show", Self::line);
+                Some(Cue { minute: minute?, say: say?, show })
+            })?;
         if script.is_empty() {
             self.wrong(value.span().start, "found an empty script, expected what to say");
         }
@@ -70,13 +69,12 @@ impl FrontMatterReader<'_, '_> {
     }
 
     fn discussion(&mut self, value: &TomlValue<'_>) -> Option<Vec<(String, String)>> {
-        let questions = self.list(value, "a list of tables", |reader, value| {
-            let mut f = reader.table(value, "this question")?;
-            let question = reader.required(&mut f, "question", Self::words);
-            let answer = reader.required(&mut f, "answer", Self::words);
-            reader.rest(f);
-            Some((question?, answer?))
-        })?;
+        let questions =
+            self.table_list(value, "a list of tables", "this question", |reader, f| {
+                let question = reader.required(f, "question", Self::words);
+                let answer = reader.required(f, "answer", Self::words);
+                Some((question?, answer?))
+            })?;
         if questions.is_empty() {
             self.wrong(value.span().start, "found no question, expected at least one to discuss");
         }

@@ -221,6 +221,23 @@ impl FrontMatterReader<'_, '_> {
         read.into_iter().collect()
     }
 
+    /// Reads a list of tables, and reports the keys that `read` does not ask for. `name` is what
+    /// an error calls one of the tables.
+    pub(super) fn table_list<T>(
+        &mut self,
+        value: &TomlValue<'_>,
+        expected: &str,
+        name: &str,
+        read: impl Fn(&mut Self, &mut Fields<'_, '_>) -> Option<T>,
+    ) -> Option<Vec<T>> {
+        self.list(value, expected, |reader, value| {
+            let mut fields = reader.table(value, name)?;
+            let item = read(reader, &mut fields);
+            reader.rest(fields);
+            item
+        })
+    }
+
     /// Reads a table whose keys are names, such as `{ balance = 100 }`.
     pub(super) fn by_name<T: Default>(
         &mut self,

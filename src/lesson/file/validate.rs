@@ -91,7 +91,7 @@ impl Checker<'_, '_, '_> {
         let is_own = beat.variant == variant;
         if is_own || beat.beside.as_deref() == Some(variant) {
             let at = &beat.at.text;
-            self.attribute(EventRef::parse(at, names).map(|_| ()), at, draft.at_byte);
+            self.attribute(EventRef::parse(at, names), at, draft.at_byte);
         }
         if !is_own {
             return;
@@ -163,7 +163,7 @@ impl Checker<'_, '_, '_> {
     }
 
     /// Reports an error in the value of a heading's attribute, which starts at `byte`.
-    fn attribute(&mut self, parsed: Result<(), LineError>, text: &str, byte: usize) {
+    fn attribute<T>(&mut self, parsed: Result<T, LineError>, text: &str, byte: usize) {
         if let Err(error) = parsed {
             let skipped: usize = text.chars().take(error.at).map(char::len_utf8).sum();
             self.wrong_in_code(byte + skipped, error.message);
@@ -330,19 +330,20 @@ impl Checker<'_, '_, '_> {
 
     fn variant(&mut self, lesson: &Lesson, variant: &Variant, names: &Names) {
         for (index, line) in variant.expect.iter().enumerate() {
-            let parsed = Assertion::parse(&line.text, names).map(|_| ());
+            let parsed = Assertion::parse(&line.text, names);
             self.line(parsed, &["variants", &variant.name, "expect", &index.to_string()]);
         }
         if let Some(at) = &variant.at {
-            let parsed = EventRef::parse(&at.text, names).map(|_| ());
-            self.line(parsed, &["variants", &variant.name, "at"]);
+            self.line(EventRef::parse(&at.text, names), &["variants", &variant.name, "at"]);
         }
         let own = lesson.predictions.iter().enumerate();
         for (index, prediction) in own.filter(|(_, p)| p.variant == variant.name) {
             let index = index.to_string();
-            let event = |text: &str, names: &Names| EventRef::parse(text, names).map(|_| ());
-            self.line(event(&prediction.at.text, names), &["predict", &index, "at"]);
-            self.line(event(&prediction.shown.text, names), &["predict", &index, "shown"]);
+            self.line(EventRef::parse(&prediction.at.text, names), &["predict", &index, "at"]);
+            self.line(
+                EventRef::parse(&prediction.shown.text, names),
+                &["predict", &index, "shown"],
+            );
             for (number, answer) in prediction.answers.iter().enumerate() {
                 let parsed = condition(&answer.when.text, names);
                 let path = ["predict", &index, "answers", &number.to_string(), "when"];
@@ -351,7 +352,7 @@ impl Checker<'_, '_, '_> {
         }
     }
 
-    fn line(&mut self, parsed: Result<(), LineError>, path: &[&str]) {
+    fn line<T>(&mut self, parsed: Result<T, LineError>, path: &[&str]) {
         if let Err(error) = parsed {
             self.wrong(path, error.at, error.message);
         }
@@ -439,18 +440,13 @@ fn entry<'v, 't>(
     table: &'v DeTable<'t>,
     key: &str,
 ) -> Option<(std::ops::Range<usize>, &'v Spanned<DeValue<'t>>)> {
-    if let Some((found, value)) = table.get_key_value(key) {
-        return Some((found.span(), value));
-    }
     // Report a copy's errors at the original client.
-    if let Some((found, value)) = copied(key).and_then(|of| table.get_key_value(of)) {
-        return Some((found.span(), value));
-    }
-    let (first, rest) = key.split_once('.')?;
-    let DeValue::Table(inner) = table.get(first)?.get_ref() else {
-        return None;
-    };
-    inner.get_key_value(rest).map(|(k, v)| (k.span(), v))
+    let direct = table.get_key_value(key).or_else(|| table.get_key_value(copied(key)?));
+    let (found, value) = direct.or_else(|| {
+        let (first, rest) = key.split_once('.')?;
+        table.get(first)?.get_ref().as_table()?.get_key_value(rest)
+    })?;
+    Some((found.span(), value))
 }
 
 /// The indices of the defences that the base must take: all but those that fit only another design.
