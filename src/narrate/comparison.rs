@@ -25,11 +25,10 @@ pub fn divergence(
     };
     let at = |run: &Run, id: Option<EventId>| id.map(|id| run.record.event(id).at);
     let (a, b) = (at(here, divergence.here), at(there, divergence.there));
-    if a == b {
-        return format!("{until} Then {}: {one} {}: {other}", sides[0], sides[1]);
-    }
-    // The differing events have different times, so give each side its own time.
-    let when = |at: Option<_>| at.map_or_else(String::new, |at| format!(", at {}", moment(at)));
+    // If the differing events have different times, give each side its own time.
+    let when = |at: Option<_>| {
+        at.filter(|_| a != b).map_or_else(String::new, |at| format!(", at {}", moment(at)))
+    };
     format!("{until} Then {}{}: {one} {}{}: {other}", sides[0], when(a), sides[1], when(b))
 }
 

@@ -54,7 +54,8 @@ pub fn bounds(search: &ExhaustiveSearch) -> Vec<String> {
     if search.untried_schedules > 0 {
         let left = search.untried_schedules;
         let s = if left == 1 { "" } else { "s" };
-        said.push(format!("The search skips the last {left} schedule{s}{}.", worked(search)));
+        let why = format!("because it stops after {} events", thousands(search.most));
+        said.push(format!("The search skips the last {left} schedule{s} {why}."));
     }
     if search.counted() && search.sampled_places == 0 {
         said.push(how_long_it_is(search));
@@ -103,11 +104,6 @@ fn partial(search: &ExhaustiveSearch) -> String {
          events. Before {which}, the search tries only pauses of {short} and {long}.{others}",
         thousands(search.most)
     )
-}
-
-/// The clause that explains why a search stopped early.
-fn worked(search: &ExhaustiveSearch) -> String {
-    format!(" because it stops after {} events", thousands(search.most))
 }
 
 fn where_it_begins(search: &ExhaustiveSearch) -> String {

@@ -78,13 +78,9 @@ impl Narrator<'_> {
         said
     }
 
-    /// The consequence of one finding, ignoring the other findings at its event.
-    pub fn alone(&self, finding: &Finding) -> Option<String> {
-        self.consequence(finding, false)
-    }
-
+    /// The consequence of one finding. `lost` says that a lost update at its event is told too.
     #[deny(clippy::wildcard_enum_match_arm, reason = "a new finding needs its sentence")]
-    fn consequence(&self, finding: &Finding, lost: bool) -> Option<String> {
+    pub fn consequence(&self, finding: &Finding, lost: bool) -> Option<String> {
         let event = finding.event();
         let is_row = self.own_event(event).is_some();
         match finding {
@@ -224,9 +220,8 @@ impl Narrator<'_> {
 
     /// What a lost update loses: `Client B's value 90, which Client A never read`.
     pub fn overwritten(&self, event: EventId, lost: EventId) -> String {
-        let note = |id: EventId| self.run.record.events.get(id.0 as usize).and_then(|e| e.note());
         let (Some(Testimony::Accept(op, new, ..)), Some(Testimony::Accept(old, write, ..))) =
-            (note(event), note(lost))
+            (self.note(event), self.note(lost))
         else {
             return "a value that the writer never read".into();
         };
@@ -284,11 +279,8 @@ impl Narrator<'_> {
     /// A write that rests on a read of a table, although `missed` has changed the result since.
     pub fn outdated(&self, event: EventId, missed: EventId) -> String {
         let name = |id| self.client(id).map_or("a client".into(), |client| self.name(client));
-        let (who, other, row) = (
-            name(event),
-            name(missed),
-            self.row_of(missed).unwrap_or_else(|| "its changes".into()),
-        );
+        let (who, other) = (name(event), name(missed));
+        let row = self.row_of(missed).unwrap_or_else(|| "its changes".into());
         if self.waited_in_vain(event, missed) {
             return format!(
                 "{who} waited for a row and then found none, although {other} had written {row}. \
@@ -325,14 +317,10 @@ impl Narrator<'_> {
         format!("{who} leaves a half-finished update because it {half}.")
     }
 
-    /// The cells, rows and messages that a section has written up to an event.
-    pub fn effects(&self, section: Section, event: EventId) -> Vec<String> {
-        [self.parts(section, event).0, self.written_rows(section, event)].concat()
-    }
-
     /// `wrote “x” but not “y”`.
     pub fn half(&self, section: Section, event: EventId) -> String {
-        let (written, missing) = (self.effects(section, event), self.parts(section, event).1);
+        let (mut written, missing) = self.parts(section, event);
+        written.extend(self.written_rows(section, event));
         if written.is_empty() {
             return "stored its offset in the queue, but did not finish the message".into();
         }
@@ -357,10 +345,6 @@ impl Narrator<'_> {
             .values()
     }
 
-    fn invariant(&self) -> String {
-        one_line(self.run.compiled.scenario.invariant.as_deref().unwrap_or(""))
-    }
-
     /// The values that a condition mentions: `x = 1 and y = 2`.
     pub fn mentioned(&self, condition: Option<&Expr>, values: &[i64]) -> String {
         let (cells, measures) = (&self.run.names().cells, &self.run.compiled.setup.measures);
@@ -383,7 +367,8 @@ impl Narrator<'_> {
     fn invariant_broken(&self, event: EventId) -> String {
         let invariant = self.run.compiled.setup.invariant.as_ref();
         let values = self.mentioned(invariant, &self.values_at(event));
-        format!("The data breaks the invariant “{}”, with {values}.", self.invariant())
+        let text = self.run.compiled.scenario.invariant.as_deref().unwrap_or("");
+        format!("The data breaks the invariant {}, with {values}.", quoted(text))
     }
 
     /// Says what is wrong with the data at the event that broke the invariant, without the formula.

@@ -165,6 +165,15 @@ pub fn and(items: &[String]) -> String {
     }
 }
 
+/// The texts in their order, each once.
+pub(super) fn distinct(texts: impl Iterator<Item = String>) -> Vec<String> {
+    let mut kept = Vec::new();
+    for text in texts {
+        kept.extend((!kept.contains(&text)).then_some(text));
+    }
+    kept
+}
+
 /// A small number as a word: `two`.
 pub(super) fn count(n: usize) -> String {
     const WORDS: [&str; 11] =

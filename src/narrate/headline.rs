@@ -11,7 +11,7 @@ use super::articles::sentence_case;
 use super::cause::{Cause, LossKind};
 use super::evidence::Evidence;
 use super::format::{count, quoted, span, times};
-use super::headline_clauses::{VERSION_RULE, in_total};
+use super::headline_clauses::{VERSION_RULE, in_total, paragraph};
 use super::narrator::Narrator;
 use super::result::{Ending, Headline, result, result_at};
 use super::values::named_rule;
@@ -75,11 +75,6 @@ pub fn explained_for_goal(run: &Run, is_harm: bool) -> (Vec<String>, Evidence) {
 }
 
 const UNHARMED: &str = "The data was not harmed.";
-
-/// Joins the sentences that apply.
-fn paragraph(sentences: &[Option<String>]) -> String {
-    sentences.iter().flatten().map(String::as_str).collect::<Vec<_>>().join(" ")
-}
 
 impl Narrator<'_> {
     /// Explains the result, causes first.
@@ -327,7 +322,7 @@ impl Narrator<'_> {
     /// The last write of a section that was rejected up to an event.
     fn rejected_of(&self, section: Section, event: EventId) -> Option<EventId> {
         (0..=event.0).rev().map(EventId).find(|id| {
-            let note = self.run.record.events.get(id.0 as usize).and_then(|e| e.note());
+            let note = self.note(*id);
             matches!(note, Some(Testimony::Reject(op, Some(_), _)) if op.section == section)
         })
     }
@@ -362,13 +357,10 @@ impl Narrator<'_> {
         let Testimony::Reject(op, _, why) = self.run.record.event(event).note()? else {
             return None;
         };
+        let (who, lock) = (self.name(op.section.client), self.lock(op.lock));
         Some(paragraph(&[
             self.was_rejected(event),
-            Some(format!(
-                "{} held {} at the time.",
-                self.name(op.section.client),
-                self.lock(op.lock)
-            )),
+            Some(format!("{who} held {lock} at the time.")),
             (*why == Rejection::Version).then(|| VERSION_RULE.into()),
             in_total(self.judged.verdict.legit_rejected, "requests from a holder were rejected"),
         ]))

@@ -17,6 +17,11 @@ pub const VERSION_RULE: &str =
 /// An unused lock that delays no client is worth a sentence only if it lasts longer than this.
 const BRIEF: Micros = Micros::from_millis(100);
 
+/// Joins the sentences that apply.
+pub(super) fn paragraph(sentences: &[Option<String>]) -> String {
+    sentences.iter().flatten().map(String::as_str).collect::<Vec<_>>().join(" ")
+}
+
 /// `In total, five stale writes were accepted.`, if there are several.
 pub(super) fn in_total(n: u64, what: &str) -> Option<String> {
     (n > 1).then(|| format!("In total, {} {what}.", count(n as usize)))

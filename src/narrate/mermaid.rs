@@ -6,7 +6,7 @@
 //! arrived late appears late.
 
 use lockscope_core::judge::{
-    Ask, BeliefEnd, Finding, IntervalKind, LockId, SessionState, Testimony, TruthEnd, Weight,
+    Ask, BeliefEnd, Finding, Grant, IntervalKind, LockId, SessionState, Testimony, TruthEnd, Weight,
 };
 use lockscope_core::run::{NodeKind, Run};
 use lockscope_core::sim::{CrashKind, EventId, Halt, Micros, MsgId, ProcId, Table, What, sort};
@@ -40,10 +40,7 @@ pub fn mermaid(run: &Run) -> String {
         let id = id(ProcId(lane as u16));
         text.push_str(&format!("    participant {id} as {}\n", escape(&node.label)));
     }
-    for line in folded(writer.lines) {
-        text.push_str(&line);
-        text.push('\n');
-    }
+    text.extend(folded(writer.lines).into_iter().map(|line| line + "\n"));
     text
 }
 
@@ -100,11 +97,6 @@ fn folded(lines: Vec<MermaidLine>) -> Vec<String> {
         }
     }
     out
-}
-
-/// Whether an event is at time zero. The diagram omits the servers' initial roles.
-fn is_at_the_start(run: &Run, id: EventId) -> bool {
-    run.record.event(id).at == Micros::ZERO
 }
 
 struct MermaidWriter<'r> {
@@ -241,7 +233,8 @@ impl<'r> MermaidWriter<'r> {
                 let [yes, _, of] = ballot.counts();
                 self.note(&[node], &format!("Logged by {yes} of {of}"));
             }
-            Testimony::Stand(_) if is_at_the_start(self.narrator.run, id) => {}
+            // The diagram omits the servers' initial roles.
+            Testimony::Stand(_) if self.narrator.run.record.event(id).at == Micros::ZERO => {}
             Testimony::Hand(..)
             | Testimony::Admit(..)
             | Testimony::Void(..)
@@ -314,7 +307,7 @@ impl<'r> MermaidWriter<'r> {
                 | Finding::FinalBroken { .. }
                 | Finding::Missed { .. }
                 | Finding::LostCommit { .. }
-                | Finding::Duplicate { .. } => self.narrator.alone(f),
+                | Finding::Duplicate { .. } => self.narrator.consequence(f, false),
                 _ => None,
             })
             .collect();
@@ -374,15 +367,9 @@ impl<'r> MermaidWriter<'r> {
 
     fn label(&self, msg: MsgId) -> String {
         let record = &self.narrator.run.record;
-        let info = record.message(msg);
-        if let Some((id, note)) = self.because(msg)
-            && let Some(label) = self.answer(id, note)
-        {
-            return label;
-        }
-        let asked =
-            record.event(record.sending(msg)).note().and_then(|note| self.request(msg, note));
-        asked.unwrap_or_else(|| capital(info.body.name))
+        let answer = self.because(msg).and_then(|(id, note)| self.answer(id, note));
+        let request = || self.request(msg, record.event(record.sending(msg)).note()?);
+        answer.or_else(request).unwrap_or_else(|| capital(record.message(msg).body.name))
     }
 
     /// ` on orders` if the run has several locks.
@@ -401,9 +388,8 @@ impl<'r> MermaidWriter<'r> {
                 Some(match ask {
                     Ask::Acquire => {
                         let key = (info.from, info.to, info.body.request);
-                        let grant = self.granted.get(&key).copied();
-                        let token = grant
-                            .map(|g| self.narrator.bracket(lockscope_core::judge::Grant(g), g));
+                        let token =
+                            self.granted.get(&key).map(|g| self.narrator.bracket(Grant(*g), *g));
                         format!("Acquire {thing}{on}{}", token.unwrap_or_default())
                     }
                     Ask::Renew => format!("Renew {thing}{on}"),
@@ -446,7 +432,7 @@ impl<'r> MermaidWriter<'r> {
         let thing = capital(&self.thing);
         Some(match note {
             Testimony::Grant { lock, .. } => {
-                let token = self.narrator.bracket(lockscope_core::judge::Grant(id), id);
+                let token = self.narrator.bracket(Grant(id), id);
                 match self.narrator.run.mechanism() {
                     Mechanism::Grant => format!("{thing}{} granted{token}", self.on(*lock)),
                     _ => format!("OK{token}"),

@@ -11,7 +11,7 @@ use lockscope_core::systems::Mechanism;
 
 use super::account::{Account, Moment};
 use super::articles::with_article;
-use super::format::{and, figure, one_line, quoted, span};
+use super::format::{and, distinct, figure, one_line, quoted, span};
 use super::values::{cell_label, shown_value};
 
 /// The narrator, which looks up facts in a run. It only borrows data, so creating one per sentence
@@ -125,14 +125,14 @@ impl<'r> Narrator<'r> {
         figure(self.run.names(), token)
     }
 
-    /// The note of the event in which a grant was made.
-    fn granted(&self, grant: Grant) -> Option<&'r Testimony> {
-        self.run.record.events.get(grant.0.0 as usize)?.note()
+    /// An event's note. `None` also if the run has no such event.
+    pub fn note(&self, id: EventId) -> Option<&'r Testimony> {
+        self.run.record.events.get(id.0 as usize)?.note()
     }
 
     /// A grant's duration, if the grant expires.
     pub fn term(&self, grant: Grant) -> Option<Micros> {
-        match self.granted(grant)? {
+        match self.note(grant.0)? {
             Testimony::Grant { term, .. } => *term,
             _ => None,
         }
@@ -141,7 +141,7 @@ impl<'r> Narrator<'r> {
     /// A grant's token as of an event. The token may be issued after the grant. A re-entry or a
     /// program that sets its own key may change it.
     pub fn token_at(&self, grant: Grant, id: EventId) -> Option<Token> {
-        let &Testimony::Grant { token: first, client, .. } = self.granted(grant)? else {
+        let &Testimony::Grant { token: first, client, .. } = self.note(grant.0)? else {
             return None;
         };
         let last = self.interval(IntervalKind::Truth, grant).map_or(first, |truth| truth.token);
@@ -167,12 +167,8 @@ impl<'r> Narrator<'r> {
     }
 
     /// The events up to this one, the latest first.
-    pub fn events_to(
-        &self,
-        id: EventId,
-    ) -> impl Iterator<Item = &'r lockscope_core::sim::Event<Testimony>> + 'r {
-        let events = self.events;
-        events[..events.len().min(id.0 as usize + 1)].iter().rev()
+    pub fn events_to(&self, id: EventId) -> impl Iterator<Item = &'r Event<Testimony>> + 'r {
+        self.events[..self.events.len().min(id.0 as usize + 1)].iter().rev()
     }
 
     /// The intervals of one kind that are open at an event, including those that the event ends.
@@ -290,7 +286,7 @@ impl<'r> Narrator<'r> {
 
     /// An event that is an operation at the resource, in words: `Client A's write (x = 1)`.
     pub fn operation(&self, id: EventId, stale: bool) -> Option<String> {
-        match self.run.record.events.get(id.0 as usize)?.note()? {
+        match self.note(id)? {
             Testimony::Accept(op, write, ..) | Testimony::Reject(op, Some((write, _)), _) => {
                 Some(self.write(op, write, stale))
             }
@@ -332,14 +328,7 @@ impl<'r> Narrator<'r> {
     /// The cells of some writes in the order of the writes, each once.
     fn cells(&self, mut writes: Vec<(u32, CellId)>) -> Vec<String> {
         sort(&mut writes);
-        let mut cells: Vec<String> = Vec::new();
-        for (_, cell) in writes {
-            let name = quoted(cell_label(self.run, cell));
-            if !cells.contains(&name) {
-                cells.push(name);
-            }
-        }
-        cells
+        distinct(writes.into_iter().map(|(_, cell)| quoted(cell_label(self.run, cell))))
     }
 
     /// The client that an event at another node refers to.

@@ -50,15 +50,13 @@ pub fn verdict_line(
             (false, true) => ("Safe", Some("stale write rejected".into())),
             (false, false) => ("Stale write rejected", None),
         },
-        // A risk to the data is not the cause of a stall.
-        Tone::Near if matches!(ending, Ending::Stalled(stall) if stall != Stall::Victim) => {
-            (word, None)
-        }
-        Tone::Near if matches!(ending, Ending::CannotTell | Ending::ArithmeticError) => {
-            (word, None)
-        }
-        Tone::Near if ending == Ending::NeverApplied => (word, narrator.only_value()),
-        Tone::Near => (word, narrator.short_risk().map(String::from)),
+        Tone::Near => match ending {
+            // A risk to the data is not the cause of a stall.
+            Ending::Stalled(stall) if stall != Stall::Victim => (word, None),
+            Ending::CannotTell | Ending::ArithmeticError => (word, None),
+            Ending::NeverApplied => (word, narrator.only_value()),
+            _ => (word, narrator.short_risk().map(String::from)),
+        },
         Tone::Calm if narrator.has_rejected_duplicate() => {
             (word, Some("duplicate rejected".into()))
         }

@@ -17,12 +17,9 @@ pub fn summary(run: &Run, world: &World<Locks>) -> String {
     let mut parts = Vec::new();
     if let Some(last) = world.events().checked_sub(1).map(EventId) {
         let account = Account::at(run, Moment { event: Some(last.0), at: world.now() });
-        for lock in 0..run.names().locks.len() {
-            parts.extend(narrator.beliefs(&account, LockId(lock as u16), last));
-        }
-        for lock in 0..run.names().locks.len() {
-            parts.push(narrator.holders_by_service(&account, LockId(lock as u16), last));
-        }
+        let locks = (0..run.names().locks.len() as u16).map(LockId);
+        parts.extend(locks.clone().flat_map(|lock| narrator.beliefs(&account, lock, last)));
+        parts.extend(locks.map(|lock| narrator.holders_by_service(&account, lock, last)));
     }
     let resources = run.names().database.into_iter().chain(run.names().of_kind(NodeKind::Gateway));
     let resources = resources.chain(run.names().of_kind(NodeKind::Resource));

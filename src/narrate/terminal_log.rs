@@ -153,11 +153,7 @@ pub(super) fn listed_counts(run: &Run) -> Vec<Count> {
     // Random values are no tokens, so their order matters only if somebody compares them.
     let has_order = Narrator::of(run).last().is_some_and(|last| run.compares_tokens(last));
     let counts = counts(run).into_iter().filter(|c| has_order || c.key != "token_regress");
-    counts.filter(|c| c.value.is_some_and(|n| n > 0) || never_judged(c)).collect()
-}
-
-fn never_judged(count: &Count) -> bool {
-    count.key == "invariant_judged" && count.value == Some(0)
+    counts.filter(|c| c.value.is_some_and(|n| n > 0 || c.key == "invariant_judged")).collect()
 }
 
 fn verdict_table(run: &Run) -> String {
@@ -176,17 +172,7 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
     let truths = intervals.iter().filter(|i| i.kind == IntervalKind::Truth);
     let exact = intervals.iter().all(|i| fits_two_decimals(i.from) && fits_two_decimals(i.to));
     let decimals = if exact { 2 } else { 3 };
-    let mut rows = vec![
-        [
-            "",
-            "",
-            &format!("holds the {}", run.names().wording.lock),
-            "may rely on it",
-            "thinks it holds it",
-        ]
-        .map(String::from)
-        .to_vec(),
-    ];
+    let mut rows = Vec::new();
     let mut by_grant = Vec::from_iter(intervals.iter().enumerate().map(|(at, i)| (i.grant, at)));
     sort(&mut by_grant);
     for truth in truths {
@@ -218,7 +204,12 @@ fn grants(run: &Run) -> Vec<Vec<String>> {
             rows.push(row);
         }
     }
-    if rows.len() == 1 { Vec::new() } else { rows }
+    if !rows.is_empty() {
+        let holds = format!("holds the {}", run.names().wording.lock);
+        let heading = ["", "", &holds, "may rely on it", "thinks it holds it"];
+        rows.insert(0, heading.map(String::from).into());
+    }
+    rows
 }
 
 fn from_to(interval: &Interval, decimals: usize) -> String {

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use lockscope_core::run::Run;
-use lockscope_core::sim::{EventId, MsgId, ProcId, ProgramLine, What};
+use lockscope_core::sim::{EventId, MsgId, ProcId, ProgramLine, Turn, What};
 
 use super::articles::sentence_case;
 use super::format::{and, one_line};
@@ -33,11 +33,7 @@ pub(super) fn typed_commands(run: &Run) -> BTreeMap<EventId, String> {
         let ProgramLine { client, written_in, index, .. } = turn.line;
         let text = programs[usize::from(client.0)][written_in].get(index);
         let Some(command) = text.and_then(|text| command_of(text)) else { continue };
-        let sent = (turn.events.start.0..turn.events.end.0).map(|id| run.record.event(EventId(id)));
-        let requests = Vec::from_iter(sent.filter_map(|event| match event.what {
-            What::Send(request, _) => Some(request),
-            _ => None,
-        }));
+        let requests = narrator.requests_of(turn);
         lines.extend(narrator.command_line(&requests));
         let answers = requests.iter().filter_map(|request| replies.get(&key(run, *request)));
         lines.extend(narrator.reply_lines(client, command.trim_end_matches(';'), answers.copied()));
@@ -63,6 +59,17 @@ fn replies(run: &Run) -> BTreeMap<Key, MsgId> {
 }
 
 impl Narrator<'_> {
+    /// The messages that an instruction has sent.
+    pub(super) fn requests_of(&self, turn: &Turn) -> Vec<MsgId> {
+        let events =
+            (turn.events.start.0..turn.events.end.0).map(|id| self.run.record.event(EventId(id)));
+        let requests = events.filter_map(|event| match event.what {
+            What::Send(request, _) => Some(request),
+            _ => None,
+        });
+        requests.collect()
+    }
+
     /// `A sends COMMAND to SERVERS.`, with the event of the first request. `None` if that event has
     /// a note, which gets its own sentence.
     fn command_line(&self, requests: &[MsgId]) -> Option<(EventId, String)> {

@@ -58,11 +58,8 @@ pub fn column_value(run: &Run, (table, column): (&str, &str), value: i64, now: M
 pub fn column_assignment(run: &Run, column: (&str, &str), value: i64, now: Micros) -> String {
     let (label, shown) =
         (column_label(run, column.0, column.1), column_value(run, column, value, now));
-    if shown == value.to_string() {
-        format!("{label} = {shown}")
-    } else {
-        format!("{label}: {shown}")
-    }
+    let sign = if shown == value.to_string() { " =" } else { ":" };
+    format!("{label}{sign} {shown}")
 }
 
 /// A rule that a lesson has named.

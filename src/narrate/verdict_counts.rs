@@ -1,6 +1,5 @@
 //! Lists the verdict's counts, each with its key and a short description.
 
-use lockscope_core::judge::Verdict;
 use lockscope_core::run::Run;
 use lockscope_core::sim::Micros;
 
@@ -31,14 +30,7 @@ impl Count {
 /// All counts of a run's verdict, in the order of their documentation.
 pub fn counts(run: &Run) -> Vec<Count> {
     let v = &run.judgement.verdict;
-    let rows = order(v).into_iter().chain(harm(v)).chain(service(v));
-    rows.map(|(key, value, about)| Count { key, value, about }).collect()
-}
-
-type Row = (&'static str, Option<u64>, &'static str);
-
-fn order(v: &Verdict) -> Vec<Row> {
-    vec![
+    let rows = [
         ("grants", Some(v.grants), "times a client got a lock, not counting renewals"),
         ("overlap_us", Some(v.overlap_us), "time with two or more holders at once"),
         (
@@ -58,11 +50,6 @@ fn order(v: &Verdict) -> Vec<Row> {
         ("stale_pending", Some(v.stale_pending), "stale writes still pending at the end"),
         ("legit_rejected", Some(v.legit_rejected), "rejected requests from the current holder"),
         ("token_regress", v.token_regress, "tokens issued out of order"),
-    ]
-}
-
-fn harm(v: &Verdict) -> Vec<Row> {
-    vec![
         ("corruption", Some(v.corruption), "operations that made the data inconsistent"),
         (
             "lost_updates",
@@ -76,11 +63,6 @@ fn harm(v: &Verdict) -> Vec<Row> {
         ("missed_work", v.missed_work, "pieces of work that nobody did"),
         ("lost_commits", Some(v.lost_commits), "commits that a failover lost"),
         ("final_broken", v.final_broken, "1 if the data breaks the final condition"),
-    ]
-}
-
-fn service(v: &Verdict) -> Vec<Row> {
-    vec![
         ("false_expiry", Some(v.false_expiry), "locks that expired while the holder was alive"),
         ("foreign_release", Some(v.foreign_release), "requests that deleted another client's lock"),
         ("silent_reacquire", Some(v.silent_reacquire), "locks taken without a proper request"),
@@ -97,5 +79,6 @@ fn service(v: &Verdict) -> Vec<Row> {
         ("stalled", Some(v.stalled), "clients that wait or keep failing while no work gets done"),
         ("undecided", Some(v.undecided), "open questions and arithmetic errors"),
         ("renewal_failures", v.renewal_failures, "renewals that failed or timed out"),
-    ]
+    ];
+    rows.map(|(key, value, about)| Count { key, value, about }).into()
 }

@@ -61,11 +61,8 @@ fn unmet(run: &Run, id: EventId) -> Option<Missing> {
                 .into_iter()
                 .rfind(|e| matches!(run.record.event(*e).note(), Some(Testimony::Free(..))));
             let ended = because.map_or_else(String::new, |e| {
-                format!(
-                    " {} stopped being the holder at {}.",
-                    narrator.name(*client),
-                    moment(run.record.event(e).at)
-                )
+                let (who, at) = (narrator.name(*client), narrator.time_of(e));
+                format!(" {who} stopped being the holder at {at}.")
             });
             let words = format!("{what} succeeds only while the client holds the lock.{ended}");
             Some(Missing { words, because, decides: None })
@@ -169,7 +166,7 @@ impl Narrator<'_> {
         why: Rejection,
         because: Option<EventId>,
     ) -> String {
-        let resource = self.name(self.run.record.event(id).node);
+        let resource = self.actor(id);
         let by = because.and_then(|e| self.operation(e, self.is_stale(e)));
         let with =
             by.as_ref().map_or_else(String::new, |by| format!(" That token came with {by}."));
@@ -284,14 +281,11 @@ impl Narrator<'_> {
                 format!("stays taken until {release}, or until {TAKEOVER}")
             }
             (true, true) => format!("becomes free when {expire}{at}"),
-            (true, false) => "has no TTL, so it stays taken until it is deleted".into(),
             (false, true) => format!("becomes free when {release} or {expire}{at}"),
-            (false, false)
-                if holders.iter().all(|truth| has_exited(truth) && !has_session(truth)) =>
-            {
+            (_, false) if is_down || holders.iter().all(|i| has_exited(i) && !has_session(i)) => {
                 "has no TTL, so it stays taken until it is deleted".into()
             }
-            (false, false) => format!("becomes free when {release}"),
+            (_, false) => format!("becomes free when {release}"),
         };
         let but = if is_down { format!(" but {is} down") } else { String::new() };
         // Only the programs define when a lock in a table is free, so do not say how it ends.
@@ -331,16 +325,10 @@ impl Narrator<'_> {
         {
             return Some(missing);
         }
-        let (me, other, name) = (self.name(node), self.whose(of), self.lock(lock));
-        let mut words = if of == node {
-            format!("{me} is waiting behind its own earlier entry in the queue for {name}.")
-        } else {
-            format!("{me} is waiting behind {other} entry in the queue for {name}.")
-        };
-        if let Some(holders) = self.must_end(lock, node, last, None) {
-            words.push(' ');
-            words.push_str(&holders);
-        }
+        let (me, name) = (self.name(node), self.lock(lock));
+        let whose = if of == node { "its own earlier".into() } else { self.whose(of) };
+        let mut words = format!("{me} is waiting behind {whose} entry in the queue for {name}.");
+        words.extend(self.must_end(lock, node, last, None).map(|holders| format!(" {holders}")));
         Some(Missing { words, because: Some(asked), decides })
     }
 
@@ -487,13 +475,10 @@ impl Narrator<'_> {
             return None;
         }
         if let Some(lost) = info.lost.filter(|l| *l <= last) {
-            let lost_on = format!("{what} was lost on its way to {to}");
-            let words = match world.is_down(info.to) {
-                true => {
-                    format!("{lost_on}. {to} is down, so it cannot reply until it restarts.")
-                }
-                false => format!("{lost_on}."),
-            };
+            let mut words = format!("{what} was lost on its way to {to}.");
+            if world.is_down(info.to) {
+                words += &format!(" {to} is down, so it cannot reply until it restarts.");
+            }
             return Some(Missing { words, because: Some(lost), decides: None });
         }
         let held = self.previous(info.from, last, |w| matches!(*w, What::Hold(own) if own == msg));
@@ -510,11 +495,10 @@ impl Narrator<'_> {
     /// Explains why a client believes that it holds a lock, and how the belief can end.
     fn rule(&self, world: &World<Locks>, belief: &Interval, last: EventId) -> String {
         let (me, lock) = (self.name(belief.client), self.lock(belief.lock));
-        let began = self.run.record.event(belief.began).at;
         let token = self.bracket(belief.grant, last);
         let believes = format!(
             "{me} thinks it holds {lock}{token} because it received the grant at {}.",
-            moment(began)
+            self.time_of(belief.began)
         );
         let facts = world.facts(belief.client);
         let deadline = facts.iter().find_map(|fact| match fact {

@@ -33,16 +33,15 @@ impl Narrator<'_> {
             };
             silent.push(self.name(server));
         }
-        let mut why = Vec::new();
         let kinds = [
             (down, "is down", "are down"),
             (still, "is paused", "are paused"),
             (away, "is unreachable", "are unreachable"),
         ];
-        for (who, one, many) in kinds.into_iter().filter(|kind| !kind.0.is_empty()) {
-            why.push(format!("{} {}", and(&who), if who.len() == 1 { one } else { many }));
-        }
-        why
+        let kinds = kinds.into_iter().filter(|kind| !kind.0.is_empty());
+        kinds
+            .map(|(who, one, many)| and(&who) + " " + if who.len() == 1 { one } else { many })
+            .collect()
     }
 
     /// A sentence to append if a node cannot connect to any server.
@@ -74,30 +73,23 @@ impl Narrator<'_> {
     pub fn no_quorum(&self, world: &World<Locks>, node: ProcId, last: EventId) -> Option<Missing> {
         let names = self.run.names();
         let group = names.group?;
-        let servers = self.servers();
+        let (servers, is_independent) = (self.servers(), names.deployment.is_independent());
         let up = |server: &ProcId| !world.is_down(*server) && world.halt(*server).is_none();
         let meet = |a: ProcId, b: ProcId| a == b || !(world.is_cut(a, b) || world.is_cut(b, a));
-        let around = |node| servers.iter().filter(|s| up(s) && meet(node, **s)).count();
-        let there = if names.deployment.is_independent() {
-            around(node)
-        } else {
-            servers
-                .iter()
-                .filter(|server| up(server))
-                .map(|server| around(*server))
-                .max()
-                .unwrap_or(0)
-        };
+        let running = || servers.iter().copied().filter(up);
+        let around = |node| running().filter(|server| meet(node, *server)).count();
+        let there =
+            if is_independent { around(node) } else { running().map(around).max().unwrap_or(0) };
         let (all, need) = (servers.len(), servers.len() / 2 + 1);
         if there >= need {
             return None;
         }
-        let mut why = self.silenced(world, names.deployment.is_independent().then_some(node));
-        if !names.deployment.is_independent() && servers.iter().filter(|s| up(s)).count() >= need {
+        let mut why = self.silenced(world, is_independent.then_some(node));
+        if !is_independent && running().count() >= need {
             let which = if why.is_empty() { "the servers" } else { "the others" };
             why.push(format!("the links between {which} are cut"));
         }
-        let needs = if names.deployment.is_independent() {
+        let needs = if is_independent {
             format!("The lock needs {need} of the {all} {}", group.name)
         } else {
             format!("A commit needs {need} of the {all} servers to be connected")

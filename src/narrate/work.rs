@@ -6,14 +6,14 @@ use lockscope_core::judge::{
 use lockscope_core::run::NodeKind;
 use lockscope_core::sim::EventId;
 
-use super::format::{and, capital, count, one_line, quoted, times};
-use super::headline_clauses::in_total;
+use super::format::{and, capital, count, distinct, one_line, quoted, times};
+use super::headline_clauses::{in_total, paragraph};
 use super::ledger::Ledger;
 use super::narrator::Narrator;
 
 impl<'r> Narrator<'r> {
     pub fn own_event(&self, id: EventId) -> Option<&'r OwnEvent> {
-        match self.run.record.events.get(id.0 as usize)?.note()? {
+        match self.note(id)? {
             Testimony::Own(own) => Some(own),
             _ => None,
         }
@@ -43,10 +43,8 @@ impl<'r> Narrator<'r> {
     /// The row that a statement's event names.
     pub fn row_of(&self, id: EventId) -> Option<String> {
         let own = self.own_event(id)?;
-        Some(match own.value {
-            Some(key) => format!("row {key} of the {} table", one_line(own.text.as_ref()?)),
-            None => format!("the {} table", one_line(own.text.as_ref()?)),
-        })
+        let row = own.value.map(|key| format!("row {key} of ")).unwrap_or_default();
+        Some(format!("{row}the {} table", one_line(own.text.as_ref()?)))
     }
 
     /// Whether the client of `event` ended a wait without a row, after the change that it missed.
@@ -139,10 +137,7 @@ impl<'r> Narrator<'r> {
     pub fn missed_work(&self) -> Option<String> {
         let first = self.first_missed().map(|(job, subject)| self.missed(job, subject))?;
         let all = self.judged.verdict.missed_work.unwrap_or(0);
-        Some(
-            in_total(all, "pieces of work were missed")
-                .map_or(first.clone(), |all| first + " " + &all),
-        )
+        Some(paragraph(&[Some(first), in_total(all, "pieces of work were missed")]))
     }
 
     pub fn lost_commit(&self, event: EventId, section: Section) -> String {
@@ -156,17 +151,10 @@ impl<'r> Narrator<'r> {
 
     /// What a section did to tables and queues up to an event, as things that it wrote.
     pub fn written_rows(&self, section: Section, event: EventId) -> Vec<String> {
-        let mut written = Vec::new();
-        for (id, event) in (0..=event.0).map(EventId).zip(self.events) {
-            let Some(Testimony::Own(own)) = event.note() else { continue };
-            if own.writer() == Some(section) {
-                let what = self
-                    .row_of(id)
-                    .unwrap_or_else(|| self.work(Work::UNNAMED, Subject::Message(id)));
-                written.extend((!written.contains(&what)).then_some(what));
-            }
-        }
-        written
+        let is_its = |id: &EventId| self.own_event(*id).and_then(OwnEvent::writer) == Some(section);
+        let what =
+            |id| self.row_of(id).unwrap_or_else(|| self.work(Work::UNNAMED, Subject::Message(id)));
+        distinct((0..=event.0).map(EventId).take(self.events.len()).filter(is_its).map(what))
     }
 
     /// `Client A never made its write.`, for clients that ended after a failed write.

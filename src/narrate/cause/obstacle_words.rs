@@ -10,7 +10,7 @@ use super::retention::Retention;
 use super::vote::Vote;
 use crate::account::Process;
 use crate::articles::{inside_sentence, sentence_case};
-use crate::format::{and, moment, quoted, span};
+use crate::format::{and, distinct, moment, quoted, span};
 use crate::narrator::Narrator;
 use crate::sentence::sentence;
 
@@ -57,15 +57,8 @@ impl<'r> Narrator<'r> {
     /// Describes [`Self::waits`].
     pub(crate) fn chain_of_waits(&self, clients: &[ProcId]) -> Vec<String> {
         let waits = self.waits(clients);
-        let steps = waits.iter().flat_map(|(waiter, obstacles)| self.explain(waiter, obstacles));
         // Two clients in the chain can be blocked by the same grant.
-        let mut said = Vec::new();
-        for step in steps {
-            if !said.contains(&step) {
-                said.push(step);
-            }
-        }
-        said
+        distinct(waits.iter().flat_map(|(waiter, obstacles)| self.explain(waiter, obstacles)))
     }
 
     /// The first client in `obstacles` that holds the lock, or that locked or wrote the blocking
@@ -136,7 +129,7 @@ impl<'r> Narrator<'r> {
         })
     }
 
-    fn time_of(&self, event: EventId) -> String {
+    pub(crate) fn time_of(&self, event: EventId) -> String {
         moment(self.run.record.event(event).at)
     }
 
@@ -198,27 +191,21 @@ impl<'r> Narrator<'r> {
             };
             said.push(format!("{whose} key refuses it on {nodes}"));
         }
-        let silent = self.silent_servers(waiter);
-        if silent.is_empty() && !vote.unanswered.is_empty() {
+        let silent = self.silenced(&waiter.world, Some(waiter.client));
+        if !silent.is_empty() {
+            said.push(and(&silent));
+        } else if !vote.unanswered.is_empty() {
             said.push(format!("No vote comes from {}", self.names(vote.unanswered.iter())));
         }
-        said.join(". ") + "." + &silent
+        said.join(". ") + "."
     }
 
-    /// A further sentence on the servers that a client cannot reach, or nothing.
-    fn silent_servers(&self, waiter: &Waiter) -> String {
-        let clauses = self.silenced(&waiter.world, Some(waiter.client));
-        if clauses.is_empty() { String::new() } else { format!(" {}.", and(&clauses)) }
-    }
-
-    /// The last event that refused the waiter's acquire since the grant `truth` began.
-    fn refusal_since(&self, truth: &Interval, waiter: &Waiter) -> Option<EventId> {
-        let mut since = between(self.run, truth.began, waiter.last);
-        let (id, _) = since.find(|(_, event)| match event.note() {
+    /// Whether the waiter's acquire was refused since the grant `truth` began.
+    fn was_refused_since(&self, truth: &Interval, waiter: &Waiter) -> bool {
+        between(self.run, truth.began, waiter.last).any(|(_, event)| match event.note() {
             Some(Testimony::Refuse(_, refused, Ask::Acquire, _)) => *refused == waiter.client,
             _ => false,
-        })?;
-        Some(id)
+        })
     }
 
     /// Says how the grant `truth` blocks a client, and what would end it.
@@ -226,7 +213,7 @@ impl<'r> Narrator<'r> {
         let &Waiter { client, last, ref world, has_given_up } = waiter;
         let (who, holder, lock) =
             (self.name(client), self.name(truth.client), self.lock(truth.lock));
-        if truth.client == client && self.refusal_since(truth, waiter).is_some() {
+        if truth.client == client && self.was_refused_since(truth, waiter) {
             let record =
                 if self.run.names().single_try(client).is_some() { "key" } else { "grant" };
             let has_no_ttl = self.term(truth.grant).is_none()

@@ -102,11 +102,8 @@ impl<'r> Narrator<'r> {
             (Finding::LegitRejected { .. }, _) => Some(5),
             _ => None,
         };
-        self.judged
-            .findings
-            .iter()
-            .filter(|finding| rank(finding).is_some())
-            .min_by_key(|finding| rank(finding))
+        let ranked = self.judged.findings.iter().filter_map(|own| Some((rank(own)?, own)));
+        Some(ranked.min_by_key(|(rank, _)| *rank)?.1)
     }
 
     fn symptom(&self, finding: &Finding) -> Symptom {
@@ -161,12 +158,8 @@ impl<'r> Narrator<'r> {
     fn takes_part(&self, client: ProcId, symptom: &Symptom) -> bool {
         let whose =
             |part: &EventId| self.client(*part).unwrap_or(self.run.record.event(*part).node);
-        self.is_client(client)
+        self.run.names().node(client).kind == NodeKind::Client
             && (symptom.parts.is_empty() || symptom.parts.iter().any(|part| whose(part) == client))
-    }
-
-    fn is_client(&self, node: ProcId) -> bool {
-        self.run.names().node(node).kind == NodeKind::Client
     }
 
     /// When the first of the critical sections began that take part in a symptom.

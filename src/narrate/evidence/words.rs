@@ -2,7 +2,7 @@
 
 use lockscope_core::judge::{BeliefEnd, EventMeaning, Finding, Mode, Testimony};
 use lockscope_core::run::NodeKind;
-use lockscope_core::sim::{EventId, Expr, Instr, MessageFault, Table, Turn, What};
+use lockscope_core::sim::{EventId, Expr, Instr, MessageFault, Table, Turn};
 
 use super::rows::EvidenceRow;
 use super::steps::{PROMPT, Step};
@@ -61,12 +61,8 @@ impl Narrator<'_> {
         let Some(turn) = step.turns.first() else { return String::new() };
         let written = self.code(turn.line);
         let sent = step.call().and_then(|call| {
-            let record = &self.run.record;
-            let requests = (call.events.start.0..call.events.end.0).filter_map(|id| {
-                let event = record.event(EventId(id));
-                event.message().filter(|_| matches!(event.what, What::Send(..)))
-            });
-            let id = requests.clone().next()?;
+            let (record, requests) = (&self.run.record, self.requests_of(call));
+            let id = *requests.first()?;
             let request = record.message(id);
             if let Some(Testimony::Write(op, write)) = record.event(request.sent).note()
                 && written.starts_with("write ")
@@ -80,7 +76,7 @@ impl Narrator<'_> {
             let label = || self.run.label(id).map(|label| label.code);
             let full = request.body.in_full(&self.run.names().locks).or_else(label);
             let full = full.filter(|_| self.is_raw_command(call))?;
-            Some(match requests.count() {
+            Some(match requests.len() {
                 _ if !self.run.names().deployment.is_independent() => full,
                 1 => format!("{full} on {}", self.name(request.to)),
                 _ => format!("{full} on all"),
@@ -106,7 +102,7 @@ impl Narrator<'_> {
         match (step.call(), step.returned) {
             (Some(call), Some(returned)) => {
                 said.push(returned.outcome.word().into());
-                let is_only = call.waiting.is_some() && !self.has_several_requests(call);
+                let is_only = call.waiting.is_some() && self.requests_of(call).len() <= 1;
                 let reply = returned.reply.filter(|_| {
                     is_only && !returned.outcome.unknown() && self.is_raw_command(call)
                 });
@@ -145,12 +141,6 @@ impl Narrator<'_> {
         let named = values.iter().map(|(place, value)| (&*locals[*place], value));
         let named = named.filter(|own| !own.0.is_empty()).chain(clock.map(|own| ("now()", &own.1)));
         named.map(|(name, value)| format!("{name} = {value}")).collect()
-    }
-
-    fn has_several_requests(&self, call: &Turn) -> bool {
-        let events =
-            &self.run.record.events[call.events.start.0 as usize..call.events.end.0 as usize];
-        events.iter().filter(|event| matches!(event.what, What::Send(..))).count() > 1
     }
 
     /// In a line's row, a struck message is that line's request or reply.

@@ -14,11 +14,9 @@ mod votes;
 
 pub(super) use client::{checks, request};
 use client::{close, session};
-use lockscope_core::judge::Ask;
-use lockscope_core::judge::Testimony;
+use lockscope_core::judge::{Ask, Testimony};
 use lockscope_core::run::Run;
-use lockscope_core::sim::Outcome;
-use lockscope_core::sim::{EventId, ProcId};
+use lockscope_core::sim::{EventId, Outcome, ProcId};
 pub(crate) use logged::is_logged;
 pub use own_event::{fill, fill_at};
 pub use program::overflowed;

@@ -59,15 +59,12 @@ impl Narrator<'_> {
                 format!("{me} asks {} whether token {token} belongs to the holder.", self.service())
             }
             Testimony::Serve(op, _, value) => self.serves(id, me, op, *value),
-            Testimony::Learn(served) => {
-                let served = self.run.record.events.get(served.0 as usize).and_then(|e| e.note());
-                match served {
-                    Some(Testimony::Serve(op, _, value)) => {
-                        format!("{me} reads {}.", self.assignment(op, *value))
-                    }
-                    _ => format!("{me} receives the result of its read."),
+            Testimony::Learn(served) => match self.note(*served) {
+                Some(Testimony::Serve(op, _, value)) => {
+                    format!("{me} reads {}.", self.assignment(op, *value))
                 }
-            }
+                _ => format!("{me} receives the result of its read."),
+            },
             Testimony::Accept(op, write, ..) => {
                 format!("{me} accepts {}.", self.write(op, write, self.is_stale(id)))
             }
