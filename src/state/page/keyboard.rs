@@ -68,6 +68,7 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
     // Leave arrows with other modifiers to the browser, which uses them for history navigation.
     let held = meta || if apple { ctrl } else { alt };
     let act = |action| Some(KeyCommand::Do(action));
+    let selection = state.workbench.selection();
     match key {
         "ArrowRight" if !held => return act(step(state, size, true)),
         "ArrowLeft" if !held => return act(step(state, size, false)),
@@ -82,13 +83,10 @@ pub fn command_for(press: Press, state: &State, letters: bool) -> Option<KeyComm
         "PageDown" if !state.workbench.is_open() => return act(Action::Story(StoryAction::Next)),
         "PageUp" if !state.workbench.is_open() => return act(Action::Story(StoryAction::Back)),
         "Escape" if state.page.is_presenting => return act(Action::Present(PresentAction::Leave)),
-        "Escape"
-            if state.workbench.selection().chosen.is_some()
-                || state.workbench.selection().asked.is_some() =>
-        {
+        "Escape" if selection.chosen.is_some() || selection.asked.is_some() => {
             return act(Action::Select(SelectAction::Clear));
         }
-        "Escape" if state.workbench.selection().perspective.is_some() => {
+        "Escape" if selection.perspective.is_some() => {
             return act(Action::Select(SelectAction::Perspective(None)));
         }
         _ if !letters => return None,

@@ -60,11 +60,8 @@ impl State {
         if self.current.editing().drag.is_some() {
             return;
         }
-        let known = if action == SaveEffect::Merge {
-            self.work.kept.clone()
-        } else {
-            before.work.kept.clone()
-        };
+        let known = if action == SaveEffect::Merge { &self.work.kept } else { &before.work.kept };
+        let known = known.clone();
         let moved = self.variant() != before.variant()
             || self.lesson().scenario.seed != before.lesson().scenario.seed
             || self.edits() != before.edits()
@@ -72,11 +69,8 @@ impl State {
         if moved {
             self.change_branch(before, action);
         }
-        if self.knows_outcome()
-            && self.work.kept.branches.get(self.work.branch).is_some_and(|b| !b.told)
-        {
-            let id = self.work.branch;
-            self.work.kept_mut().branches.tell(id);
+        if self.knows_outcome() {
+            self.work.tell(self.work.branch);
         }
         if action != SaveEffect::Merge {
             self.keep_answers(before);

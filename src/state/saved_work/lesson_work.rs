@@ -88,24 +88,15 @@ impl SavedWork {
         let before = self.clone();
         self.branches.merge(&other.branches);
         for answer in &other.answers {
-            let weight = |a: &SavedAnswer| {
+            let rank = |a: &SavedAnswer| {
                 (a.changed, a.said.is_some(), format!("{:?}{:?}", a.said, a.looked))
             };
-            match self.answers.iter_mut().find(|a| a.id == answer.id) {
-                Some(own) if weight(own) < weight(answer) => *own = answer.clone(),
-                Some(_) => {}
-                None => self.answers.push(answer.clone()),
-            }
+            merge_entry(&mut self.answers, answer.clone(), |a, b| a.id == b.id, rank);
         }
         sort_by_key(&mut self.answers, |a| a.id.clone());
         for solved in &other.solved {
-            match self.solved.iter_mut().find(|s| s.level == solved.level) {
-                Some(own) if (own.changed, own.yes) < (solved.changed, solved.yes) => {
-                    *own = *solved
-                }
-                Some(_) => {}
-                None => self.solved.push(*solved),
-            }
+            let rank = |s: &Solved| (s.changed, s.yes);
+            merge_entry(&mut self.solved, *solved, |a, b| a.level == b.level, rank);
         }
         sort_by_key(&mut self.solved, |s| s.level.word());
         for undo in &other.undo {
@@ -122,11 +113,7 @@ impl SavedWork {
 
     /// Saves a tab's undo history and evicts the oldest tabs.
     pub fn keep_undo(&mut self, undo: Undo) {
-        match self.undo.iter_mut().find(|u| u.tab == undo.tab) {
-            Some(own) if own.changed < undo.changed => *own = undo,
-            Some(_) => {}
-            None => self.undo.push(undo),
-        }
+        merge_entry(&mut self.undo, undo, |a, b| a.tab == b.tab, |u| u.changed);
         sort_by_key(&mut self.undo, |u| (u.changed, u.tab));
         let over = self.undo.len().saturating_sub(MOST_TABS);
         self.undo.drain(..over);
@@ -143,5 +130,19 @@ impl SavedWork {
     pub fn for_file(&self) -> SavedWork {
         let branches = Branches::default().with_file(&self.branches);
         SavedWork { branches, undo: Vec::new(), ..self.clone() }
+    }
+}
+
+/// Adds an entry to a list. It replaces one for the same thing only if it has a higher rank.
+pub(super) fn merge_entry<T, R: Ord>(
+    list: &mut Vec<T>,
+    new: T,
+    is_same: fn(&T, &T) -> bool,
+    rank: fn(&T) -> R,
+) {
+    match list.iter_mut().find(|own| is_same(own, &new)) {
+        Some(own) if rank(own) < rank(&new) => *own = new,
+        Some(_) => {}
+        None => list.push(new),
     }
 }

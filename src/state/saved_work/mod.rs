@@ -63,6 +63,13 @@ impl Work {
         self.keeps
     }
 
+    /// Notes that the learner has seen a branch's verdict. Touching the work would cause a save.
+    fn tell(&mut self, id: u64) {
+        if self.kept.branches.get(id).is_some_and(|branch| !branch.told) {
+            self.kept_mut().branches.tell(id);
+        }
+    }
+
     fn kept_mut(&mut self) -> &mut SavedWork {
         Rc::make_mut(&mut self.kept)
     }

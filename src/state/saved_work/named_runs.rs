@@ -56,10 +56,7 @@ impl State {
     pub(crate) fn tell_compared(&mut self) {
         let Some(comparison) = self.workbench.comparison().cloned() else { return };
         for side in comparison.sides.iter().filter(|s| s.run.is_ok()) {
-            let id = side.run_key.id();
-            if self.work.kept.branches.get(id).is_some_and(|b| !b.told) {
-                self.work.kept_mut().branches.tell(id);
-            }
+            self.work.tell(side.run_key.id());
         }
     }
 
@@ -74,19 +71,16 @@ impl State {
     pub(crate) fn open_run_key(&mut self, name: String, run_key: RunKey, head: Playhead) {
         self.work.unopened = None;
         let id = run_key.id();
-        if self.variant_of(&run_key).is_none() {
-            return self.cannot_open(id, &name, strings::NO_SUCH_RUN);
-        }
         let to = Snapshot { level: self.story.level(), run_key, head };
-        if let Err(why) = self.open_snapshot(to, &strings::branch_opened(&name)) {
-            self.cannot_open(id, &name, &why);
+        let opened = match self.variant_of(&to.run_key) {
+            Some(_) => self.open_snapshot(to, &strings::branch_opened(&name)),
+            None => Err(strings::NO_SUCH_RUN.into()),
+        };
+        if let Err(why) = opened {
+            let words = strings::not_opened(&name, &why);
+            self.done(words.clone());
+            self.work.unopened = Some((id, words));
         }
-    }
-
-    fn cannot_open(&mut self, id: u64, name: &str, why: &str) {
-        let words = strings::not_opened(name, why);
-        self.done(words.clone());
-        self.work.unopened = Some((id, words));
     }
 
     /// A branch's given name, or else a name built from its variant and edits.

@@ -288,10 +288,10 @@ impl SavedStore {
             });
             lesson.ahead = true;
             let now = &lesson.kept.branches;
-            let new = now.list().iter().filter(|b| before.get(b.id).is_none()).count();
-            let both = before.list().len()
-                + theirs.list().iter().filter(|b| before.get(b.id).is_none()).count();
-            let gone = both - now.list().len();
+            let added =
+                |all: &Branches| all.list().iter().filter(|b| before.get(b.id).is_none()).count();
+            let new = added(now);
+            let gone = before.list().len() + added(&theirs) - now.list().len();
             if new + gone > 0 {
                 all.push(Imported { lesson: id, new, gone });
             }

@@ -3,6 +3,8 @@
 use lockscope_core::sim::sort_by_key;
 use serde::{Deserialize, Serialize};
 
+use super::lesson_work::merge_entry;
+
 /// Each status has this limit of its own, so that no amount of typing pushes a pass out.
 const MOST_OF_A_STATUS: usize = 8;
 
@@ -70,15 +72,8 @@ impl Versions {
     /// Adds the versions of another browser. This loses none, so the list may pass its limits.
     pub fn merge(&mut self, other: &Versions) {
         for version in &other.0 {
-            match self.0.iter_mut().find(|known| known.texts == version.texts) {
-                Some(known)
-                    if (known.status, known.saved_ms) < (version.status, version.saved_ms) =>
-                {
-                    known.clone_from(version)
-                }
-                Some(_) => {}
-                None => self.0.push(version.clone()),
-            }
+            let rank = |one: &Version| (one.status, one.saved_ms);
+            merge_entry(&mut self.0, version.clone(), |a, b| a.texts == b.texts, rank);
         }
     }
 

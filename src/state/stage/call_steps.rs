@@ -67,11 +67,8 @@ impl State {
         if let Some(beat) = self.stage_beat() {
             return beat.caption;
         }
-        if self.stage.stepped() && self.steps_by_call() {
-            return self.row_caption();
-        }
-        self.harmless_caption()
-            .unwrap_or_else(|| self.show().cluster().caption(self.head().moment()))
+        let is_at_row = self.stage.stepped() && self.steps_by_call();
+        self.or_usual_caption(if is_at_row { self.stepped_call() } else { self.harmless_caption() })
     }
 
     /// The words of the stop after a harmless fault, while time stands there.
@@ -85,8 +82,8 @@ impl State {
         if self.steps_by_call() { Some(self.row_in_words()) } else { self.event_told(event) }
     }
 
-    fn row_caption(&self) -> Caption {
-        self.stepped_call().unwrap_or_else(|| self.show().cluster().caption(self.head().moment()))
+    fn or_usual_caption(&self, own: Option<Caption>) -> Caption {
+        own.unwrap_or_else(|| self.show().cluster().caption(self.head().moment()))
     }
 
     /// A caption that explains the purpose of the call at the playhead. `None` if there is no such
@@ -103,7 +100,7 @@ impl State {
     }
 
     fn row_in_words(&self) -> String {
-        let Caption { title, text, .. } = self.row_caption();
+        let Caption { title, text, .. } = self.or_usual_caption(self.stepped_call());
         format!("{title} {text}").trim_end().into()
     }
 }

@@ -148,8 +148,7 @@ impl State {
 
     /// The question mark, once the playhead has reached an open question.
     pub fn question_mark(&self) -> Vec<Primitive> {
-        let reached = self.open_question().filter(|(asked, _)| Some(*asked) <= self.head().event);
-        reached.map_or_else(Vec::new, |(asked, shown)| {
+        self.open_question().map_or_else(Vec::new, |(asked, shown)| {
             let (run, picture) = (&self.show().run, &self.show().picture);
             diagram::question_mark(run, picture, EventId(asked), EventId(shown))
         })
@@ -157,9 +156,8 @@ impl State {
 
     /// The ring around the event that answered a question, once that event has happened.
     pub fn ring(&self) -> Vec<Primitive> {
-        let event = self.ringed().filter(|event| Some(*event) <= self.head().event);
         let ring = |event| diagram::ring(&self.show().run, &self.show().picture, EventId(event));
-        event.map_or_else(Vec::new, ring)
+        self.ringed().map_or_else(Vec::new, ring)
     }
 
     /// The durations in the picture that are number fields: the latest ones that have begun.

@@ -35,10 +35,6 @@ impl State {
         if self.page.is_presenting() { Stride::Slide } else { Stride::GuardedSlide }
     }
 
-    fn story_action(&self) -> StoryAction {
-        if self.stride() == Stride::Slide { StoryAction::Next } else { StoryAction::GoOn }
-    }
-
     /// The main button as it is now.
     pub fn main_button(&self) -> MainButton {
         let (label, action) = if self.playback().playing && !self.is_travelling() {
@@ -68,7 +64,9 @@ impl State {
         } else if self.slide().content == Content::End {
             return self.button_to_next_lesson();
         } else {
-            (self.story_label(), Action::Story(self.story_action()))
+            let action =
+                if self.stride() == Stride::Slide { StoryAction::Next } else { StoryAction::GoOn };
+            (self.story_label(), Action::Story(action))
         };
         MainButton { label, effect: MainEffect::Do(action) }
     }

@@ -108,11 +108,8 @@ impl Content {
 
     /// The question that the slide asks or answers.
     pub fn question(self) -> Option<usize> {
-        if let Content::Question(index) | Content::Feedback(index) = self {
-            Some(index)
-        } else {
-            None
-        }
+        let (Content::Question(index) | Content::Feedback(index)) = self else { return None };
+        Some(index)
     }
 
     /// The part that the slide shows.

@@ -92,23 +92,19 @@ impl State {
 
     pub(crate) fn see_as(&mut self, node: Option<ProcId>) {
         (self.workbench.selection.chosen, self.workbench.selection.asked) = (None, None);
-        match node {
-            Some(node) => {
-                self.player().stop();
-                self.bring_to_front(View::Diagram);
-                // The list of faults would tell what the node cannot know.
-                self.workbench.tab = Tab::Inspect;
-                self.workbench.program = node;
-                self.workbench.selection.perspective =
-                    Some(Rc::new(Perspective::of(&self.show().run, node)));
-                let label = self.show().run.names().node(node).label.clone();
-                self.done(strings::sees_as(&label));
-            }
-            None => {
-                self.workbench.selection.perspective = None;
-                self.done(strings::FOG_LIFTED.into());
-            }
-        }
+        let Some(node) = node else {
+            self.workbench.end_perspective();
+            return self.done(strings::FOG_LIFTED.into());
+        };
+        self.player().stop();
+        self.bring_to_front(View::Diagram);
+        // The list of faults would tell what the node cannot know.
+        self.workbench.tab = Tab::Inspect;
+        self.workbench.program = node;
+        self.workbench.selection.perspective =
+            Some(Rc::new(Perspective::of(&self.show().run, node)));
+        let label = self.show().run.names().node(node).label.clone();
+        self.done(strings::sees_as(&label));
     }
 
     /// Clears the selection after the run changes. The selected node and the perspective follow
