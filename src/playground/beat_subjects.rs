@@ -5,7 +5,7 @@ use std::ops::Range;
 use lockscope_cluster::short_name;
 use lockscope_core::judge::Testimony;
 use lockscope_core::run::{NodeKind, Run, event};
-use lockscope_core::sim::{Event, EventId, ProcId};
+use lockscope_core::sim::{Event, EventId, ProcId, Set};
 
 /// Whether an event is a call to the lock service or a notification from it. A call's result is
 /// neither.
@@ -50,11 +50,6 @@ pub fn nodes_of_beat(run: &Run, events: Range<u32>, says: &str) -> Vec<u16> {
     if is_at_voter && first.note().is_some() && named.clone().all(|node| is_client(&node)) {
         nodes.extend(names.of_kind(NodeKind::Service));
     }
-    let mut unique = Vec::new();
-    for node in nodes {
-        if !unique.contains(&node.0) {
-            unique.push(node.0);
-        }
-    }
-    unique
+    let mut seen = Set::new();
+    nodes.iter().map(|node| node.0).filter(|node| seen.insert(*node)).collect()
 }

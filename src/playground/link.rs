@@ -29,21 +29,14 @@ impl Linked {
     /// `None` unless the route leads to the playground.
     pub fn read(route: &str) -> Option<Linked> {
         let route = format!("{AS_LESSON}{}", route.strip_prefix(ROUTE)?);
-        let Route::Lesson { place, .. } = Route::parse(&route) else { return None };
-        let mode = place.part.as_deref().map_or(Mode::Story, |part| {
+        let Route::Lesson { mut place, .. } = Route::parse(&route) else { return None };
+        let mode = place.part.take().map_or(Mode::Story, |part| {
             let known = PARTS.into_iter().find(|(_, word)| *word == part);
             known.map_or(Mode::StoryWithControls, |(mode, _)| mode)
         });
         // The start page has neither a workbench nor a class view.
-        let (workbench, every_message, present) = Default::default();
-        let place = Destination {
-            part: None,
-            perspective: None,
-            workbench,
-            every_message,
-            present,
-            ..place
-        };
+        (place.workbench, place.every_message, place.present) = (false, false, false);
+        place.perspective = None;
         Some(Linked { place, mode })
     }
 

@@ -104,17 +104,14 @@ impl Playground {
         let mut warnings = Vec::new();
         for written in &file.scenarios {
             self.add(written).map_err(|mistake| located(text, &mistake))?;
-            for stop in written
-                .get_ref()
-                .stops
-                .iter()
-                .filter(|stop| stop.get_ref().letters() > MOST_LETTERS)
-            {
-                let why = format!(
-                    "this stop has {} letters, and a phone has room for {MOST_LETTERS}",
-                    stop.get_ref().letters()
-                );
-                warnings.push(located(text, &Mistake::at(stop, why)));
+            for stop in &written.get_ref().stops {
+                let letters = stop.get_ref().letters();
+                if letters > MOST_LETTERS {
+                    let why = format!(
+                        "this stop has {letters} letters, and a phone has room for {MOST_LETTERS}"
+                    );
+                    warnings.push(located(text, &Mistake::at(stop, why)));
+                }
             }
         }
         for tab in file.scenarios.into_iter().filter_map(|written| written.into_inner().tab) {

@@ -87,13 +87,8 @@ impl WrittenBeat {
         let lasts = lasts.ok_or_else(|| {
             format!("`lasts` is wrong; expected a time such as \"3s\", up to {LONGEST_BEAT}")
         })?;
-        Ok(ScenarioBeat {
-            event: id.0,
-            title: self.says.clone(),
-            text: String::new(),
-            millis: Some((lasts.0 / 1000) as u32),
-            nodes: Vec::new(),
-        })
+        let millis = Some((lasts.0 / 1000) as u32);
+        Ok(ScenarioBeat { event: id.0, title: self.says.clone(), millis, ..Default::default() })
     }
 }
 
