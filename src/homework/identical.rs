@@ -3,17 +3,18 @@
 use lockscope_core::sim::Table;
 
 use crate::rows::Row;
-use crate::task::Task;
+use crate::task::{Task, essence};
 
 /// Gives the cells of each group its number.
 pub(crate) fn mark_groups(tasks: &[Task], rows: &mut [Row]) {
     let mut groups = 0;
     for (column, task) in tasks.iter().enumerate() {
+        let is_program = matches!(task, Task::Problem(_));
         let mut alike: Table<Vec<String>, Vec<usize>> = Table::default();
         for (index, row) in rows.iter().enumerate().filter(|(_, row)| row.counts) {
             if let Some(answer) = row.cells[column].answer.as_ref().filter(|one| is_own(task, one))
             {
-                alike.entry(task.essence(answer)).or_default().push(index);
+                alike.entry(essence(answer, is_program)).or_default().push(index);
             }
         }
         for members in alike.values().filter(|members| members.len() > 1) {

@@ -81,21 +81,16 @@ fn is_number(part: &str) -> bool {
 
 /// `NAME_ID_assignsubmission_file`, after `mod/assign/classes/downloader.php` of Moodle at 2a6fd31.
 fn moodle_id(parts: &[&str]) -> Option<String> {
-    parts.windows(2).find_map(|pair| match pair {
-        [id, "assignsubmission"] if is_number(id) => Some(format!("Moodle id {id}")),
-        _ => None,
-    })
+    let mut pairs = parts.array_windows();
+    let [id, _] = pairs.find(|[id, next]| is_number(id) && *next == "assignsubmission")?;
+    Some(format!("Moodle id {id}"))
 }
 
 /// `NAME_[LATE_]ID_ATTACHMENT_FILE`, or `[LATE_]anon_ID_ATTACHMENT_FILE` with any letters in the id,
 /// after `lib/content_zipper.rb` of Canvas at 05e9653.
 fn canvas_id(parts: &[&str]) -> Option<String> {
-    parts.windows(4).find_map(|four| match four {
-        [before, id, attachment, _]
-            if (is_number(id) || *before == "anon") && is_number(attachment) =>
-        {
-            Some(format!("Canvas id {id}"))
-        }
-        _ => None,
-    })
+    let [_, id, ..] = parts.array_windows().find(|[before, id, attachment, _]| {
+        (is_number(id) || *before == "anon") && is_number(attachment)
+    })?;
+    Some(format!("Canvas id {id}"))
 }

@@ -6,7 +6,7 @@ use lockscope_core::sim::sort;
 use lockscope_core::systems::Registry;
 use lockscope_lesson::{Lesson, Level, unmet};
 use lockscope_narrate::overflowed;
-use lockscope_problem::{Failure, Problem, Report, Verdict, without_comments};
+use lockscope_problem::{Problem, Report, ShownRun, Verdict, without_comments};
 use lockscope_state::problem::{ProblemLink, page_id};
 
 use crate::assignment::one_line;
@@ -75,11 +75,13 @@ impl Task {
         fits.then(|| Task::Exercise(lesson.into(), level))
     }
 
-    /// The heading of its column.
+    /// The heading of its column. Gradebooks match their columns by these titles, so they do not
+    /// follow the page's labels.
     pub fn title(&self) -> String {
         match self {
             Task::Problem(problem) => problem.title.clone(),
-            Task::Exercise(lesson, level) => exercise_title(lesson, *level),
+            Task::Exercise(lesson, Level::Help) => format!("Exercise: {}", lesson.title),
+            Task::Exercise(lesson, Level::Challenge) => format!("Challenge: {}", lesson.title),
         }
     }
 
@@ -109,11 +111,6 @@ impl Task {
         }
     }
 
-    /// What stays of an answer without its comments and layout, or without the order of its edits.
-    pub(crate) fn essence(&self, answer: &[String]) -> Vec<String> {
-        essence(answer, matches!(self, Task::Problem(_)))
-    }
-
     /// The adversary's task, or the outcome if the answer needs no search.
     pub(crate) fn brief(&self, answer: &[String]) -> Result<Brief, Outcome> {
         match self {
@@ -138,7 +135,7 @@ impl Task {
                 Grade::Passed.because(strings::PAIRS_LEFT_OUT)
             }
             Verdict::Passed(_) => Grade::Passed.because(""),
-            Verdict::Failed(found) => match overflow(problem, answer, &found) {
+            Verdict::Failed(found) => match overflow(problem, answer, &found.run) {
                 Some(why) => Grade::Refused.because(&strings::run_stopped(&why)),
                 None if found.run.edits.is_empty() => Grade::Failed.because(&found.result),
                 None => Grade::Failed.because(&format!("{} {}", found.run.attack, found.result)),
@@ -149,15 +146,12 @@ impl Task {
 }
 
 /// The limit that the programs pass in a failed run, if they store too much.
-fn overflow(
-    problem: &Problem,
-    programs: &[String],
-    Failure { run, .. }: &Failure,
-) -> Option<String> {
+fn overflow(problem: &Problem, programs: &[String], run: &ShownRun) -> Option<String> {
     let scenario = problem.scenario(programs, run.data_set);
     overflowed(&Run::of(compile(&scenario, &run.edits, &Registry::standard()).ok()?))
 }
 
+/// What stays of an answer without its comments and layout, or without the order of its edits.
 pub(crate) fn essence(answer: &[String], is_program: bool) -> Vec<String> {
     let bare = |text: &String| {
         let code = if is_program { &without_comments(text) } else { text };
@@ -168,15 +162,6 @@ pub(crate) fn essence(answer: &[String], is_program: bool) -> Vec<String> {
         sort(&mut parts);
     }
     parts
-}
-
-/// Gradebooks match their columns by these titles, so they do not follow the page's labels.
-fn exercise_title(lesson: &Lesson, level: Level) -> String {
-    let kind = match level {
-        Level::Help => "Exercise",
-        Level::Challenge => "Challenge",
-    };
-    format!("{kind}: {}", lesson.title)
 }
 
 /// Runs the edits on the task's own scenario, and tests its goal with all its restrictions.
