@@ -192,20 +192,12 @@ fn time_limit(roles: &[Role], data_sets: &[DataSet]) -> String {
 
 fn offers(form: &Form, scenario: &Scenario) -> Result<Vec<Offer>, Flaw> {
     let mut words = Vec::new();
-    let lists = [("words", &form.words), ("more_words", &form.more_words)];
-    for (list, (index, key)) in lists
-        .into_iter()
-        .flat_map(|(list, keys)| keys.iter().enumerate().map(move |key| (list, key)))
-    {
-        let unknown = || {
-            Flaw::unknown(
-                format!("{list}.{index}"),
-                "word",
-                key,
-                CATALOGUE.iter().map(|word| &*word.key),
-            )
-        };
-        words.push((key, Word::of(key).ok_or_else(unknown)?));
+    for (list, keys) in [("words", &form.words), ("more_words", &form.more_words)] {
+        for (index, key) in keys.iter().enumerate() {
+            let known = CATALOGUE.iter().map(|word| &*word.key);
+            let unknown = || Flaw::unknown(format!("{list}.{index}"), "word", key, known);
+            words.push((key, Word::of(key).ok_or_else(unknown)?));
+        }
     }
     for (name, step) in &scenario.steps {
         let call = format!("{name}({})", step.parameter.as_deref().unwrap_or_default());

@@ -2,7 +2,7 @@
 
 use lockscope_lesson::{Located, SourcePosition};
 
-use crate::report::{Report, Verdict};
+use crate::report::{Failure, Report, Verdict};
 
 /// The starter, a right solution or a wrong one.
 #[derive(Clone, Debug)]
@@ -21,31 +21,20 @@ pub struct Example {
 impl Example {
     /// How the report on these programs differs from the author's claim.
     pub fn objection(&self, report: &Report) -> Option<Located> {
-        let (passes, more) = match &report.verdict {
+        let more = match &report.verdict {
             Verdict::Passed(pass) => {
                 let beyond = pass.beyond.iter().map(|run| &*run.attack);
-                (
-                    Some(true),
-                    Vec::from_iter(pass.remark.as_deref().into_iter().chain(beyond)).join(" "),
-                )
+                Vec::from_iter(pass.remark.as_deref().into_iter().chain(beyond)).join(" ")
             }
-            Verdict::Failed(failure) => (
-                Some(false),
-                format!(
-                    "{} {} {}\n{}",
-                    failure.run.attack,
-                    failure.result,
-                    failure.clues.join(" "),
-                    failure.evidence.text()
-                ),
-            ),
-            Verdict::Partial(why) => (None, why.clone()),
+            Verdict::Failed(Failure { run, result, clues, evidence, .. }) => {
+                format!("{} {result} {}\n{}", run.attack, clues.join(" "), evidence.text())
+            }
+            Verdict::Partial(why) => why.clone(),
         };
         let said = format!("{} {more}", report.headline);
         let claim = match &self.words {
-            _ if passes != Some(self.is_right) => {
-                if self.is_right { "pass" } else { "fail" }.into()
-            }
+            _ if self.is_right && !matches!(report.verdict, Verdict::Passed(_)) => "pass".into(),
+            _ if !self.is_right && !matches!(report.verdict, Verdict::Failed(_)) => "fail".into(),
             Some(words) if !said.contains(words) => format!("get the words “{words}”"),
             _ => return None,
         };

@@ -66,31 +66,17 @@ fn items(
     if let Some(Numbers::Each(list)) = data.numbers.get(each) {
         return Some((0..list.len()).map(numbers).collect());
     }
+    let role = roles.iter().find(|role| role.name == each)?;
     let of_client = |((index, id), letter): ((usize, &String), char)| {
         let client = scenario.clients.get(id)?;
-        let own = [
-            ("client", id.clone()),
-            ("name", with_article(client.label.as_ref()?)),
-            ("letter", letter.into()),
+        let own = vec![
+            ("client".into(), id.clone()),
+            ("name".into(), with_article(client.label.as_ref()?)),
+            ("letter".into(), letter.into()),
         ];
-        Some(
-            [
-                own.map(|(name, text)| (name.into(), text)).into(),
-                texts(client.inputs.clone()),
-                numbers(index),
-            ]
-            .concat(),
-        )
+        Some([own, texts(client.inputs.clone()), numbers(index)].concat())
     };
-    roles
-        .iter()
-        .find(|role| role.name == each)?
-        .clients
-        .iter()
-        .enumerate()
-        .zip('a'..)
-        .map(of_client)
-        .collect()
+    role.clients.iter().enumerate().zip('a'..).map(of_client).collect()
 }
 
 /// The condition that a cell is what the clients leave if each applies the step once, in some order.
