@@ -130,6 +130,7 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
         // Quotes are seldom the cause, if a rewrite cannot help.
         let helps = |own: &&(usize, &str)| own.0 == line && (can_rewrite || own.1 != QUOTES);
         let reason = reasons.iter().find(helps).map(|own| own.1);
+        let block = mistakes.iter().find(here).filter(|own| own.message == NO_EXCEPTIONS);
         notes.extend(match (advice, reason) {
             (Some(advice), _) => Some(said(sentences(&advice))),
             (_, Some(reason)) if can_rewrite => Some(Note {
@@ -137,15 +138,8 @@ pub fn notes(text: &str, mistakes: &[Mistake], dialect: Option<Dialect<'_>>) -> 
                 ..said(reason.into())
             }),
             _ if can_rewrite => None,
-            (_, reason) => match (
-                mistakes.iter().find(here).filter(|own| own.message == NO_EXCEPTIONS),
-                reason,
-            ) {
-                (None, Some(reason)) => Some(said(reason.into())),
-                (block, _) => {
-                    block.or(cause).or(warnings.iter().find(here)).map(|own| note(code, own))
-                }
-            },
+            (_, Some(reason)) if block.is_none() => Some(said(reason.into())),
+            _ => block.or(cause).or(warnings.iter().find(here)).map(|own| note(code, own)),
         });
     }
     notes
@@ -161,11 +155,8 @@ fn note(code: &str, Mistake { line, at, message }: &Mistake) -> Note {
     let rest: String = code.chars().skip(*at).collect();
     let found = split_first(&rest).0;
     let meant = between("did you mean `", "`").filter(|_| is_name(found));
-    let mend = (meant.map(|meant| Mend::Replace(*line, found.into(), meant))).or(between(
-        "write `",
-        "` above this line",
-    )
-    .map(|new| Mend::Add(*line, new)));
+    let added = between("write `", "` above this line").map(|new| Mend::Add(*line, new));
+    let mend = meant.map(|meant| Mend::Replace(*line, found.into(), meant)).or(added);
     Note { line: *line, message: sentences(message), mend, comparison: None }
 }
 
