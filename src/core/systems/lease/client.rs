@@ -260,13 +260,10 @@ impl LockClient for LeaseClient {
     }
 
     fn on_message(&mut self, cx: &mut ClientCx, _: (ProcId, ConnId), body: &Body) {
-        let Some(reply) = body.get::<Reply>().copied() else {
-            return;
-        };
-        if matches!(reply, Reply::Queued) {
-            return;
-        }
-        if let Some(open) = self.open.take(cx, body.request) {
+        if let Some(&reply) = body.get::<Reply>()
+            && !matches!(reply, Reply::Queued)
+            && let Some(open) = self.open.take(cx, body.request)
+        {
             self.answered(cx, open, reply);
         }
     }

@@ -112,14 +112,10 @@ impl DynamoLockClient {
     }
 
     fn written(&mut self, cx: &mut ClientCx, lock: LockId, sent: Sent, reply: Reply) {
-        let Reply::Written(Some((record, grant))) = reply else {
-            let is_done = matches!(reply, Reply::Written(_));
-            return self.ended(
-                cx,
-                lock,
-                sent,
-                if is_done { Outcome::Ok } else { Outcome::Refused },
-            );
+        let (record, grant) = match reply {
+            Reply::Written(Some(stored)) => stored,
+            Reply::Written(None) => return self.ended(cx, lock, sent, Outcome::Ok),
+            _ => return self.ended(cx, lock, sent, Outcome::Refused),
         };
         let (deadline, item) = (record.duration.map(|span| sent.at.plus(span)), self.item(lock));
         (item.held, item.token) = (Some((record.version, deadline)), sent.write.token);

@@ -22,10 +22,10 @@ use super::wording::request;
 use crate::judge::{Ask, BeliefEnd, LockId, Mode, Testimony, Token};
 use crate::sim::insides::LibraryTimer;
 use crate::sim::{
-    ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
+    ClockKind, Clocks, ConnId, Cx, Flow, Micros, Outcome, ProcId, Purpose, Table, Waiting, up_to,
 };
 use crate::systems::{
-    Body, ClientCx, Fact, LockCall, LockClient, Locks, OwnOp, Requests, Settings, asks,
+    Body, ClientCx, Fact, LockCall, LockClient, Locks, OwnOp, Requests, Settings,
 };
 
 /// A client's subscription to the channel of one lock.
@@ -47,13 +47,13 @@ pub(super) struct RedisClient {
     number: u32,
     pub(super) open: Requests<PendingCall>,
     /// The value of each lock's latest acquire. A careless client keeps using it.
-    values: Vec<(LockId, i64)>,
+    values: Table<LockId, i64>,
     drawn: LockValues,
     pub(super) options: RedisOptions,
     /// The successful acquires that the program has not released.
     pub(super) holds: Vec<PendingCall>,
     /// The value that stands for each task in a re-entrant lock.
-    owners: Vec<(usize, i64)>,
+    owners: Table<usize, i64>,
     pub(super) subscriptions: Vec<Subscription>,
 }
 
@@ -63,44 +63,31 @@ impl RedisClient {
             server,
             number: 0,
             open: Requests::default(),
-            values: Vec::new(),
+            values: Table::new(),
             drawn: LockValues::default(),
             options: RedisOptions::of(settings),
             holds: Vec::new(),
-            owners: Vec::new(),
+            owners: Table::new(),
             subscriptions: Vec::new(),
         }
     }
 
-    pub(super) fn send(
-        &mut self,
-        cx: &mut ClientCx,
-        command: Command,
-        open: PendingCall,
-        note: Option<Testimony>,
-    ) {
+    pub(super) fn send(&mut self, cx: &mut ClientCx, command: Command, open: PendingCall) {
         let number = cx.state.request();
-        self.send_body(cx, request(command, number, open.value), open, note);
+        self.send_body(cx, request(command, number, open.value), open);
     }
 
-    fn send_body(
-        &mut self,
-        cx: &mut ClientCx,
-        body: Body,
-        open: PendingCall,
-        note: Option<Testimony>,
-    ) {
+    fn send_body(&mut self, cx: &mut ClientCx, body: Body, open: PendingCall) {
         let number = body.request;
+        let note = open.testimony(cx, self.options.timeout);
         cx.ask(self.server, body, note);
         let open = PendingCall { conn: cx.connection(self.server), ..open };
         if open.step != CallPurpose::Clean {
-            let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
             // Add the time that the server may block in WAIT.
             let asked =
                 if open.step == CallPurpose::Wait { self.options.wait } else { Micros::ZERO };
-            let timeout = self.options.timeout.plus(asked);
-            let patience = left.map_or(timeout, |left| left.min(timeout));
-            self.open.add(cx, number, Some(patience), open);
+            let patience = open.patience(cx, Some(self.options.timeout.plus(asked)));
+            self.open.add(cx, number, patience, open);
         }
     }
 
@@ -109,13 +96,9 @@ impl RedisClient {
         let fresh = self.drawn.value(cx);
         let kept = (self.options.is_redis_py && open.tries > 0).then_some(open.value);
         let value = self.owner(cx, open.task).or(kept).unwrap_or(fresh);
-        let open = PendingCall { ttl: self.options.ttl, value, ..open };
-        let command = open.acquire(&self.options);
-        let (sent, first) = (cx.deadline_clock(), open.tries == 0);
-        let open = PendingCall { step: CallPurpose::Set, sent, ..open };
-        let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
-        let within = Some(left.map_or(self.options.timeout, |left| left.min(self.options.timeout)));
-        self.send(cx, command, open, asks(open.lock, Ask::Acquire, first, within));
+        let (step, sent) = (CallPurpose::Set, cx.deadline_clock());
+        let open = PendingCall { step, sent, ttl: self.options.ttl, value, ..open };
+        self.send(cx, open.acquire(&self.options), open);
     }
 
     pub(super) fn blank(&self, cx: &ClientCx, task: usize, lock: LockId) -> PendingCall {
@@ -140,13 +123,8 @@ impl RedisClient {
 
     /// A task's lasting value, if locks are re-entrant.
     fn owner(&mut self, cx: &ClientCx, task: usize) -> Option<i64> {
-        if !self.options.is_reentrant() {
-            return None;
-        }
-        if self.owners.iter().all(|owner| owner.0 != task) {
-            self.owners.push((task, self.drawn.value(cx)));
-        }
-        self.owners.iter().find(|owner| owner.0 == task).map(|owner| owner.1)
+        let draw = || self.drawn.value(cx);
+        self.options.is_reentrant().then(|| *self.owners.entry(task).or_insert_with(draw))
     }
 
     pub(super) fn hold(&self, lock: LockId, value: i64) -> Option<usize> {
@@ -171,23 +149,18 @@ impl RedisClient {
                 Command::Del(vec![LockKeys::lock(open.lock)])
             }
         };
-        let note = asks(open.lock, Ask::Release, true, Some(self.options.timeout));
-        self.send(cx, command, PendingCall { step: CallPurpose::Release, ..open }, note);
+        self.send(cx, command, PendingCall { step: CallPurpose::Release, ..open });
     }
 
     fn latest_value(&self, lock: LockId) -> Option<i64> {
-        self.values.iter().find(|(of, _)| *of == lock).map(|(_, value)| *value)
+        self.values.get(&lock).copied()
     }
 
     /// The client's value for a lock, from its latest grant. A client without a grant draws a value
     /// that matches no key. Libraries that compare values draw one in advance (Laravel's `Lock`,
     /// Redisson's `RLock`).
     fn own(&mut self, cx: &Cx<'_, Locks>, lock: LockId) -> i64 {
-        self.latest_value(lock).unwrap_or_else(|| {
-            let value = self.drawn.value(cx);
-            self.values.push((lock, value));
-            value
-        })
+        *self.values.entry(lock).or_insert_with(|| self.drawn.value(cx))
     }
 
     /// Schedules a retry after a random backoff, or gives up. `how` is the failed attempt's
@@ -242,9 +215,7 @@ impl RedisClient {
                 return self.holds(cx, open, Some(token));
             }
         };
-        let note = asks(open.lock, Ask::Token, true, Some(self.options.timeout));
-        let note = note.filter(|_| step == CallPurpose::Count);
-        self.send(cx, command, PendingCall { step, ..open }, note);
+        self.send(cx, command, PendingCall { step, ..open });
     }
 
     fn holds(&mut self, cx: &mut ClientCx, open: PendingCall, token: Option<Token>) {
@@ -271,8 +242,7 @@ impl RedisClient {
 
     fn remember(&mut self, lock: LockId, value: i64) {
         self.holds.retain(|hold| hold.lock != lock || hold.value == value);
-        self.values.retain(|value| value.0 != lock);
-        self.values.push((lock, value));
+        self.values.insert(lock, value);
     }
 
     /// Remembers the value that a named command has set, or may have set.
@@ -294,26 +264,18 @@ impl RedisClient {
 
     fn give_back(&mut self, cx: &mut ClientCx, open: PendingCall) {
         let command = open.release(&self.options);
-        let note = asks(open.lock, Ask::Release, true, Some(self.options.timeout));
-        self.send(
-            cx,
-            command,
-            PendingCall { step: CallPurpose::Return, until: None, ..open },
-            note,
-        );
+        self.send(cx, command, PendingCall { step: CallPurpose::Return, until: None, ..open });
     }
 
     /// A replica refused a write, so the client asks it for its master.
     fn mistaken(&mut self, cx: &mut ClientCx, open: PendingCall) {
-        self.send(cx, Command::Role, PendingCall { step: CallPurpose::Role, ..open }, None);
+        self.send(cx, Command::Role, PendingCall { step: CallPurpose::Role, ..open });
         match open.step {
             CallPurpose::Named(call) => call.failed(cx, (open.task, open.lock), Outcome::Rejected),
-            CallPurpose::Extend => cx.answer(open.task, open.lock, Ask::Renew, Outcome::Closed),
-            CallPurpose::WatchdogExtend => self.watchdog_answered(cx, open, Outcome::Closed),
-            CallPurpose::Release => cx.answer(open.task, open.lock, Ask::Release, Outcome::Closed),
-            CallPurpose::Return => {
-                cx.note(Testimony::Answer(open.lock, Ask::Release, Outcome::Closed));
-            }
+            CallPurpose::Extend
+            | CallPurpose::WatchdogExtend
+            | CallPurpose::Release
+            | CallPurpose::Return => self.unknown(cx, open, Outcome::Closed),
             _ => self.again_later(cx, open, Outcome::Refused),
         }
     }
@@ -338,7 +300,7 @@ impl RedisClient {
         if open.step == CallPurpose::Count && cx.waits(open.task) {
             cx.note(Testimony::Answer(open.lock, Ask::Token, Outcome::Ok));
         }
-        let no = is_no(reply);
+        let no = reply.is_no();
         match open.step {
             CallPurpose::Named(call) => self.named_answered(cx, open, call, reply),
             CallPurpose::Set if let Some(ms) = reply.taken_for() => {
@@ -404,7 +366,7 @@ impl RedisClient {
     ) {
         let call = call.with_value_set(cx, open.lock);
         let earlier = self.latest_value(open.lock);
-        if !is_no(reply) || call.name == "GETSET" {
+        if !reply.is_no() || call.name == "GETSET" {
             self.remember_named(open.lock, call);
         }
         let own = self.latest_value(open.lock);
@@ -447,14 +409,10 @@ impl RedisClient {
             self.give_back(cx, open);
         } else if self.options.cleans {
             let command = open.release(&self.options);
-            self.send(cx, command, PendingCall { step: CallPurpose::Clean, ..open }, None);
+            self.send(cx, command, PendingCall { step: CallPurpose::Clean, ..open });
         }
         self.again_later(cx, open, outcome);
     }
-}
-
-fn is_no(reply: &Reply) -> bool {
-    matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_))
 }
 
 impl LockClient for RedisClient {
@@ -481,8 +439,7 @@ impl LockClient for RedisClient {
         let value = self.own(cx, lock);
         let open =
             PendingCall { step: CallPurpose::Extend, value, ..self.blank(cx, call.task, lock) };
-        let command = open.extend(&self.options);
-        self.send(cx, command, open, asks(lock, Ask::Renew, true, Some(self.options.timeout)));
+        self.send(cx, open.extend(&self.options), open);
         self.waiting(cx, "renew")
     }
 
@@ -492,8 +449,7 @@ impl LockClient for RedisClient {
         let open = PendingCall { value, ..self.blank(cx, call.task, lock) };
         if self.options.giving == ReleaseMethod::GetThenDel && !self.options.is_reentrant() {
             let command = Command::Get(LockKeys::lock(lock));
-            let note = asks(lock, Ask::Holder, true, Some(self.options.timeout));
-            self.send(cx, command, PendingCall { step: CallPurpose::Look, ..open }, note);
+            self.send(cx, command, PendingCall { step: CallPurpose::Look, ..open });
         } else {
             self.give(cx, open);
         }
@@ -521,12 +477,7 @@ impl LockClient for RedisClient {
         let body = Body::new(call.name, cx.state.request(), Rc::new(named))
             .with_token(call.value.map(Token))
             .spelled(spell);
-        self.send_body(
-            cx,
-            body,
-            open,
-            call.ask.and_then(|ask| asks(lock, ask, true, Some(self.options.timeout))),
-        );
+        self.send_body(cx, body, open);
         self.waiting(cx, call.ask.map_or(call.name, Ask::kind))
     }
 
@@ -587,9 +538,9 @@ impl LockClient for RedisClient {
 
     fn on_crash(&mut self) {
         self.open.clear();
-        self.values.clear();
+        self.values = Table::new();
         self.holds.clear();
-        self.owners.clear();
+        self.owners = Table::new();
         self.subscriptions.clear();
     }
 

@@ -29,10 +29,9 @@ struct MajorityValue {
     ends: Option<Micros>,
 }
 
-/// An attempt or extension with this value: the client's own deadline, and the masters that agreed.
+/// An attempt or extension: the client's own deadline, and the masters that agreed.
 #[derive(Clone, Debug)]
 struct Promise {
-    value: Text,
     until: Micros,
     after: u64,
     agreed: Vec<ProcId>,
@@ -76,8 +75,8 @@ struct Poll {
     seated: Option<MajorityValue>,
     /// All grants so far.
     grants: Vec<Granted>,
-    /// The deadlines that clients computed for themselves.
-    promises: Vec<Promise>,
+    /// The deadlines that clients computed for themselves, by value.
+    promises: Table<Text, Promise>,
     /// The latest change by each client.
     changes: Table<ProcId, KeyChange>,
     is_unserved: bool,
@@ -98,7 +97,7 @@ pub(super) struct VoteEffect {
 /// The observer's state for all locks.
 #[derive(Clone, Default, Debug)]
 pub(super) struct RedisObserver {
-    of: Vec<(LockId, Poll)>,
+    of: Table<LockId, Poll>,
     /// The server promoted by a failover. `None` while the first master leads, or if masters are
     /// independent.
     leader: Option<ProcId>,
@@ -106,11 +105,7 @@ pub(super) struct RedisObserver {
 
 impl RedisObserver {
     fn of(&mut self, lock: LockId) -> &mut Poll {
-        let place = self.of.iter().position(|poll| poll.0 == lock).unwrap_or_else(|| {
-            self.of.push((lock, Poll::default()));
-            self.of.len() - 1
-        });
-        &mut self.of[place].1
+        self.of.entry(lock).or_default()
     }
 
     /// Learns from a program's command what a lock's key means. No server knows that.
@@ -133,7 +128,7 @@ impl RedisObserver {
     /// From now on, only this server's keys count.
     pub(super) fn lead(&mut self, server: ProcId) {
         self.leader = Some(server);
-        for (_, poll) in &mut self.of {
+        for poll in self.of.values_mut() {
             poll.votes.retain(|vote| vote.master == server);
         }
     }
@@ -250,9 +245,7 @@ impl RedisObserver {
     /// Records the client's own deadline for an attempt or extension with this value. Its requests
     /// have numbers above `after`.
     pub(super) fn promise(&mut self, lock: LockId, value: Text, until: Micros, after: u64) {
-        let poll = self.of(lock);
-        poll.promises.retain(|promise| promise.value != value);
-        poll.promises.push(Promise { value, until, after, agreed: Vec::new() });
+        self.of(lock).promises.insert(value, Promise { until, after, agreed: Vec::new() });
     }
 
     /// Records that a master agrees to an attempt or extension with this value.
@@ -262,10 +255,7 @@ impl RedisObserver {
         value: &Text,
         (master, request): (ProcId, u64),
     ) -> Agreed {
-        let promises = &mut self.of(lock).promises;
-        let Some(promise) = promises.iter_mut().rfind(|promise| promise.value == *value) else {
-            return Agreed::Before;
-        };
+        let Some(promise) = self.of(lock).promises.get_mut(value) else { return Agreed::Before };
         // A late request from an earlier attempt does not count as agreement.
         let new = request > promise.after && !promise.agreed.contains(&master);
         if new {
@@ -280,8 +270,7 @@ impl RedisObserver {
 
     /// The remaining validity for the client with this value, or `None` if it declared no deadline.
     pub(super) fn promised(&mut self, lock: LockId, value: &Text, now: Micros) -> Option<Micros> {
-        let promise = self.of(lock).promises.iter().rfind(|promise| promise.value == *value);
-        promise.map(|promise| promise.until.since(now))
+        self.of(lock).promises.get(value).map(|promise| promise.until.since(now))
     }
 
     /// The grant and expiry of a value that has a majority.

@@ -6,8 +6,9 @@ use super::protocol::{Bounds, Command, Lifetime, ScriptCall, SetCommand, SetCond
 use super::scripts::Script;
 use super::string::Text;
 use super::testimony::LockKeys;
-use crate::judge::LockId;
-use crate::sim::{ConnId, Local, Micros};
+use crate::judge::{Ask, LockId, Testimony};
+use crate::sim::{ClockKind, ConnId, Local, Micros};
+use crate::systems::{ClientCx, asks};
 
 /// The purpose of a pending request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -80,6 +81,29 @@ pub(super) struct PendingCall {
 }
 
 impl PendingCall {
+    /// The time until the deadline of the whole acquire, or `span` if that is shorter.
+    pub fn patience(&self, cx: &ClientCx, span: Option<Micros>) -> Option<Micros> {
+        let left = self.until.map(|until| cx.clock(ClockKind::Mono).until(until));
+        span.into_iter().chain(left).min()
+    }
+
+    /// What the judge hears when the request is sent.
+    pub fn testimony(&self, cx: &ClientCx, timeout: Micros) -> Option<Testimony> {
+        let ask = match self.step {
+            CallPurpose::Set => {
+                let within = self.patience(cx, Some(timeout));
+                return asks(self.lock, Ask::Acquire, self.tries == 0, within);
+            }
+            CallPurpose::Count => Ask::Token,
+            CallPurpose::Look => Ask::Holder,
+            CallPurpose::Extend | CallPurpose::WatchdogExtend => Ask::Renew,
+            CallPurpose::Release | CallPurpose::Return => Ask::Release,
+            CallPurpose::Named(call) => call.ask?,
+            _ => return None,
+        };
+        asks(self.lock, ask, true, Some(timeout))
+    }
+
     /// The requested TTL in whole milliseconds.
     fn ms(&self) -> i64 {
         i64::try_from(self.ttl.unwrap_or_default().0 / 1_000).unwrap_or(i64::MAX)

@@ -420,6 +420,11 @@ impl Reply {
         if let [Reply::Word("taken"), Reply::Number(ms)] = parts[..] { Some(ms) } else { None }
     }
 
+    /// Whether a lock library takes this for a refusal.
+    pub(super) fn is_no(&self) -> bool {
+        matches!(self, Reply::Nil | Reply::Number(0) | Reply::Error(_))
+    }
+
     /// 1 or 0.
     pub fn yes(yes: bool) -> Reply {
         Reply::Number(i64::from(yes))

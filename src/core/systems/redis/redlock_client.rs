@@ -11,7 +11,7 @@
 
 use super::lock_value::LockValues;
 use super::observer::RedisObserver;
-use super::protocol::{Bounds, Command, Lifetime, Packet, Reply, ScriptCall, SetCondition};
+use super::protocol::{Bounds, Command, Lifetime, Packet, ScriptCall, SetCondition};
 use super::redlock::{quorum, validity};
 use super::redlock_commands::NodeCommands;
 use super::redlock_options::{Counting, Deciding, Extending, RedlockOptions};
@@ -25,7 +25,8 @@ use crate::judge::{
     Ask, Ballot, BeliefEnd, Grant, LockId, Mode, Reason, Testimony, Token, TruthEnd,
 };
 use crate::sim::{
-    ClockKind, Clocks, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Waiting, up_to,
+    ClockKind, Clocks, ConnId, Cx, Flow, Local, Micros, Outcome, ProcId, Purpose, Table, Waiting,
+    up_to,
 };
 use crate::systems::{
     Body, ClientCx, Fact, LockCall, LockClient, Locks, OwnOp, Requests, Settings, asks,
@@ -47,7 +48,7 @@ pub(super) struct RedlockClient {
     counted: u64,
     drawn: LockValues,
     /// For each lock, the value of the latest acquire and the number of extensions since.
-    values: Vec<(LockId, i64, u64)>,
+    values: Table<LockId, (i64, u64)>,
     /// For each lock, the masters' answers at the latest count.
     pub(super) last: Vec<(LockId, Vec<Option<bool>>)>,
     options: RedlockOptions,
@@ -62,7 +63,7 @@ impl RedlockClient {
             rounds: Vec::new(),
             counted: 0,
             drawn: LockValues::default(),
-            values: Vec::new(),
+            values: Table::new(),
             last: Vec::new(),
             options: RedlockOptions::of(settings),
             commands: NodeCommands::default(),
@@ -239,8 +240,8 @@ impl RedlockClient {
                 self.again_later(cx, round);
             }
             RoundPurpose::Extend if good => {
-                for value in self.values.iter_mut().filter(|value| value.0 == round.lock) {
-                    value.2 += 1;
+                if let Some((_, extensions)) = self.values.get_mut(&round.lock) {
+                    *extensions += 1;
                 }
                 cx.extend(round.lock, Some(deadline));
                 cx.answer(round.task, round.lock, round.aim.ask(), Outcome::Ok);
@@ -296,8 +297,7 @@ impl RedlockClient {
             let me = cx.me();
             void_grant(cx, (round.lock, me), token, end)
         });
-        self.values.retain(|value| value.0 != round.lock);
-        self.values.push((round.lock, round.value, 0));
+        self.values.insert(round.lock, (round.value, 0));
         cx.acquired((round.task, round.lock), Mode::Exclusive, grant, token, Some(deadline));
     }
 
@@ -328,19 +328,13 @@ impl RedlockClient {
 
     /// Whether the library needs a lock handle but has never returned one.
     fn has_none(&self, lock: LockId) -> bool {
-        self.options.wants_lock && self.values.iter().all(|value| value.0 != lock)
+        self.options.wants_lock && !self.values.contains_key(&lock)
     }
 
     /// The client's value for a lock, and its number of extensions. A client without a grant draws
     /// a value that matches no key.
     fn own(&mut self, cx: &Cx<'_, Locks>, lock: LockId) -> (i64, u64) {
-        let known = self.values.iter().find(|value| value.0 == lock);
-        let known = known.map(|value| (value.1, value.2));
-        known.unwrap_or_else(|| {
-            let value = self.drawn.value(cx);
-            self.values.push((lock, value, 0));
-            (value, 0)
-        })
+        *self.values.entry(lock).or_insert_with(|| (self.drawn.value(cx), 0))
     }
 
     fn blank(&self, cx: &ClientCx, task: usize, lock: LockId) -> Round {
@@ -427,9 +421,8 @@ impl LockClient for RedlockClient {
     fn on_message(&mut self, cx: &mut ClientCx, _: (ProcId, ConnId), body: &Body) {
         let Some(Packet::Answer(reply)) = body.get::<Packet>() else { return };
         self.commands.on_reply(cx, body.request, reply);
-        let yes = !matches!(reply, Reply::Nil | Reply::Number(0) | Reply::Error(_));
         if let Some(PendingVote::Vote { round, node, .. }) = self.open.take(cx, body.request) {
-            self.heard(cx, (round, node), Some(yes));
+            self.heard(cx, (round, node), Some(!reply.is_no()));
         }
     }
 
@@ -471,7 +464,7 @@ impl LockClient for RedlockClient {
         self.open.clear();
         self.rounds.clear();
         self.last.clear();
-        self.values.clear();
+        self.values = Table::new();
         self.commands = NodeCommands::default();
     }
 

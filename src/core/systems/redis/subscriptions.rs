@@ -22,19 +22,8 @@ impl RedisClient {
         }
         // A key still exists in the millisecond of its expiry.
         let ttl = u64::try_from(ttl_ms).ok().map(|ms| Micros::from_millis(ms + 1));
-        let number = cx.state.request();
-        self.wait_at_most(cx, number, ttl, PendingCall { step: CallPurpose::Listen, ..open });
-    }
-
-    fn wait_at_most(
-        &mut self,
-        cx: &mut ClientCx,
-        number: u64,
-        span: Option<Micros>,
-        open: PendingCall,
-    ) {
-        let left = open.until.map(|until| cx.clock(ClockKind::Mono).until(until));
-        self.open.add(cx, number, span.into_iter().chain(left).min(), open);
+        let sleep = PendingCall { step: CallPurpose::Listen, ..open };
+        self.open.set_timer(cx, open.patience(cx, ttl), sleep);
     }
 
     fn subscribe(&mut self, cx: &mut ClientCx, open: PendingCall) {
@@ -44,7 +33,8 @@ impl RedisClient {
         let note = Testimony::Own(OwnEvent { lock: Some(lock), ..SUBSCRIBE.event() });
         cx.send(conn, request(command, number, 0).with_token(None), Some(note));
         let open = PendingCall { step: CallPurpose::Subscribe, conn: Some(conn), ..open };
-        self.wait_at_most(cx, number, Some(self.options.timeout), open);
+        let patience = open.patience(cx, Some(self.options.timeout));
+        self.open.add(cx, number, patience, open);
     }
 
     pub(super) fn retry(&mut self, cx: &mut ClientCx, open: PendingCall) {

@@ -5,7 +5,7 @@ use super::pending_call::{CallPurpose, PendingCall};
 use crate::judge::{Ask, LockId, Testimony};
 use crate::sim::insides::{LibraryTimer, Timer};
 use crate::sim::{Clocks, Micros, Outcome};
-use crate::systems::{ClientCx, Fact, asks};
+use crate::systems::{ClientCx, Fact};
 
 impl RedisClient {
     fn watchdog_period(&self) -> Option<Micros> {
@@ -36,8 +36,7 @@ impl RedisClient {
                 value,
                 ..self.blank(cx, task, lock)
             };
-            let note = asks(lock, Ask::Renew, true, Some(self.options.timeout));
-            self.send(cx, open.extend(&self.options), open, note);
+            self.send(cx, open.extend(&self.options), open);
         }
     }
 

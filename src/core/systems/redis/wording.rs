@@ -23,13 +23,9 @@ fn spell(body: &Body, locks: &[String]) -> Option<String> {
         Command::Unsubscribe(channels, _) => format!("UNSUBSCRIBE {}", key(channels.first()?)),
         Command::Wait { replicas, timeout } => format!("WAIT {replicas} {timeout}"),
         Command::Eval(script, call) => {
-            let mut words = format!("EVAL “{}” {}", script.name(), call.keys.len());
-            let keys = call.keys.iter().map(key);
-            for word in keys.chain(call.args.iter().map(Text::to_string)) {
-                words.push(' ');
-                words.push_str(&word);
-            }
-            words
+            let head = format!("EVAL “{}” {}", script.name(), call.keys.len());
+            let words = call.keys.iter().map(key).chain(call.args.iter().map(Text::to_string));
+            words.fold(head, |text, word| text + " " + &word)
         }
         _ => return None,
     })
@@ -53,18 +49,12 @@ fn set_in_full(set: &SetCommand, key: &str) -> String {
 
 /// A key's display name, with the lock's name instead of its internal number.
 fn name_of(key: &Text, locks: &[String]) -> String {
-    let named = locks.iter().enumerate().find_map(|(number, name)| {
-        let keys = LockKeys::of(LockId(number as u16));
+    let named = (0..).map(LockId).zip(locks).find_map(|(lock, name)| {
+        let keys = [LockKeys::lock(lock), LockKeys::counter(lock), LockKeys::channel(lock)];
+        let (_, last) = keys.iter().zip(["", ":token", ":channel"]).find(|own| own.0 == key)?;
         // A lock named `lock` needs no prefix.
         let first = if name == "lock" { "" } else { "lock:" };
-        match key {
-            _ if *key == keys.lock => Some(format!("{first}{name}")),
-            _ if *key == keys.counter => Some(format!("{first}{name}:token")),
-            _ if *key == LockKeys::channel(LockId(number as u16)) => {
-                Some(format!("{first}{name}:channel"))
-            }
-            _ => None,
-        }
+        Some(format!("{first}{name}{last}"))
     });
     named.unwrap_or_else(|| key.to_string())
 }
