@@ -31,11 +31,7 @@ pub(super) type CommandResult = Result<Reply, Refusal>;
 impl Engine<'_> {
     /// Executes a command on keys. Returns `None` for other commands.
     pub fn run(&mut self, command: &Command) -> Option<Reply> {
-        Some(self.answer(command)?.unwrap_or_else(Reply::Error))
-    }
-
-    fn answer(&mut self, command: &Command) -> Option<CommandResult> {
-        Some(match command {
+        let result = match command {
             Command::Get(key) => self.string(key).map(Reply::bulk),
             Command::Set(set) => self.set(set),
             Command::Del(keys) => {
@@ -44,8 +40,9 @@ impl Engine<'_> {
             }
             Command::Expire { key, life, only } => self.expire(key, *life, *only).map(Reply::yes),
             Command::Add(key, by) => self.add(key, *by).map(Reply::Number),
-            _ => return self.other_command(command),
-        })
+            _ => self.other_command(command)?,
+        };
+        Some(result.unwrap_or_else(Reply::Error))
     }
 
     /// Whether a script may write here.

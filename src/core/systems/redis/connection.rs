@@ -8,6 +8,14 @@ use super::protocol::Command;
 use super::string::Text;
 use crate::sim::{ConnId, ProcId, TimerId};
 
+/// Where a command comes from, and so where its reply goes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Caller {
+    pub conn: ConnId,
+    pub peer: ProcId,
+    pub request: u64,
+}
+
 /// The reason why a connection is blocked.
 #[derive(Clone, Debug)]
 pub enum Blocked {
@@ -25,7 +33,7 @@ pub enum Blocked {
         timer: Option<TimerId>,
     },
     /// `CLIENT PAUSE` holds this command.
-    Paused(u64, Rc<Command>),
+    Paused(Caller, Rc<Command>),
 }
 
 /// A connection.
@@ -52,7 +60,7 @@ pub struct Connection {
     /// The reason why the connection is blocked, if any.
     pub blocked: Option<Blocked>,
     /// The commands that arrived while the connection was blocked.
-    pub held: VecDeque<(u64, Rc<Command>)>,
+    pub held: VecDeque<(Caller, Rc<Command>)>,
 }
 
 impl Connection {

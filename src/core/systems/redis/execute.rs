@@ -1,14 +1,15 @@
 //! Command execution on a Redis server: dispatch, transactions and the propagation of changes.
 
+use super::connection::Caller;
 use super::keyspace::KeyEvent;
 use super::persistence::{batch, next_save};
 use super::protocol::{Command, Refusal, Reply};
 use super::scripts::Script;
-use super::server::{Server, alarm, place_of};
+use super::server::{Server, alarm};
 use super::string::Text;
 use super::testimony::CommandContext;
 use crate::sim::budget::Stored;
-use crate::sim::{ClockKind, ConnId, Cx, Local, ProcId};
+use crate::sim::{ClockKind, Cx, Local};
 use crate::systems::Locks;
 
 type Changes = Vec<(Text, KeyEvent)>;
@@ -18,16 +19,14 @@ impl Server {
     pub(super) fn perform(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        peer: ProcId,
-        request: u64,
+        caller: Caller,
         command: &Command,
     ) -> Option<Reply> {
         match command {
-            Command::Multi => self.session(conn, peer).queue = Some(Vec::new()),
-            Command::Exec => return Some(self.exec(cx, conn, peer)),
+            Command::Multi => self.session(caller).queue = Some(Vec::new()),
+            Command::Exec => return Some(self.exec(cx, caller)),
             Command::Discard => {
-                let session = self.session(conn, peer);
+                let session = self.session(caller);
                 if session.queue.is_none() {
                     return Some(Reply::Error(Refusal::DiscardAlone));
                 }
@@ -37,12 +36,12 @@ impl Server {
                 let now = Server::now(cx);
                 for key in keys {
                     let over = self.keys.raw(key).is_some_and(|entry| entry.is_over(now));
-                    self.session(conn, peer).watch(key, over);
+                    self.session(caller).watch(key, over);
                 }
             }
-            Command::Unwatch => self.session(conn, peer).unwatch(),
+            Command::Unwatch => self.session(caller).unwatch(),
             Command::Wait { .. } | Command::WaitAof { .. } => {
-                return self.wait(cx, conn, peer, request, command);
+                return self.wait(cx, caller, command);
             }
             Command::Shutdown(save) => {
                 self.saves_on_exit = *save;
@@ -50,7 +49,7 @@ impl Server {
                 return None;
             }
             _ => {
-                if let Some(reply) = self.other_command(cx, (conn, peer), command) {
+                if let Some(reply) = self.other_command(cx, caller, command) {
                     return reply;
                 }
                 let mut changes = Vec::new();
@@ -71,65 +70,49 @@ impl Server {
     fn carry_out(&mut self, cx: &mut Cx<'_, Locks>, command: &Command, all: &mut Changes) -> Reply {
         match command {
             Command::EvalSha(script, _)
-                if script.is_none_or(|script| !self.scripts[place_of(script)]) =>
+                if script.is_none_or(|script| !self.scripts[script as usize]) =>
             {
-                Reply::Error(Refusal::NoScript)
+                return Reply::Error(Refusal::NoScript);
             }
             Command::Eval(script, call) | Command::EvalSha(Some(script), call) => {
-                self.scripts[place_of(*script)] = true;
+                self.scripts[*script as usize] = true;
                 let mut engine = self.engine(Server::now(cx));
                 let reply = script.run(&mut engine, call).unwrap_or_else(Reply::Error);
                 all.append(&mut engine.changes);
-                reply
+                return reply;
             }
             Command::ScriptLoad(script) => {
-                self.scripts[place_of(*script)] = true;
-                Reply::Bulk(Text::Word(script.sha().into()))
+                self.scripts[*script as usize] = true;
+                return Reply::Bulk(Text::Word(script.sha().into()));
             }
             Command::ScriptExists(scripts) => {
-                let has = |s: &Option<_>| s.is_some_and(|s| self.scripts[place_of(s)]);
-                Reply::Array(scripts.iter().map(|s| Reply::yes(has(s))).collect())
+                let has = |s: &Option<Script>| s.is_some_and(|s| self.scripts[s as usize]);
+                return Reply::Array(scripts.iter().map(|s| Reply::yes(has(s))).collect());
             }
-            Command::ScriptFlush => {
-                self.scripts = Default::default();
-                Reply::OK
-            }
-            Command::Role => self.role(),
-            Command::ReplicaOf(None) => {
-                self.lead(cx);
-                Reply::OK
-            }
-            Command::ReplicaOf(Some(master)) => {
-                self.follow(cx, *master);
-                Reply::OK
-            }
-            Command::FailOver(to) => self.hand_over(cx, *to),
-            Command::Save => {
-                self.snapshot(cx);
-                Reply::OK
-            }
-            Command::Unpause => {
-                self.resume(cx);
-                Reply::OK
-            }
+            Command::ScriptFlush => self.scripts = Default::default(),
+            Command::Role => return self.role(),
+            Command::ReplicaOf(None) => self.lead(cx),
+            Command::ReplicaOf(Some(master)) => self.follow(cx, *master),
+            Command::FailOver(to) => return self.hand_over(cx, *to),
+            Command::Save => self.snapshot(cx),
+            Command::Unpause => self.resume(cx),
             Command::Pause { ms, writes_only } => {
-                let until = Server::now(cx).saturating_add(*ms);
-                self.pause(cx, until, *writes_only);
-                Reply::OK
+                self.pause(cx, Server::now(cx).saturating_add(*ms), *writes_only)
             }
             _ => {
                 let mut engine = self.engine(Server::now(cx));
                 let reply = engine.run(command).unwrap_or(Reply::Error(Refusal::Unknown));
                 all.append(&mut engine.changes);
-                reply
+                return reply;
             }
         }
+        Reply::OK
     }
 
     /// Executes the transaction atomically, unless a watched key changed or expired.
-    fn exec(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId, peer: ProcId) -> Reply {
+    fn exec(&mut self, cx: &mut Cx<'_, Locks>, caller: Caller) -> Reply {
         let now = Server::now(cx);
-        let session = self.session(conn, peer);
+        let session = self.session(caller);
         if session.queue.is_none() {
             return Reply::Error(Refusal::ExecAlone);
         }
@@ -149,10 +132,10 @@ impl Server {
             let command = command.as_ref();
             let reply = match command {
                 Command::Wait { .. } | Command::WaitAof { .. } => {
-                    self.wait_in_transaction(conn, peer, command)
+                    self.wait_in_transaction(caller, command)
                 }
                 Command::Unwatch => Reply::OK,
-                _ => match self.other_command(cx, (conn, peer), command) {
+                _ => match self.other_command(cx, caller, command) {
                     Some(reply) => reply.unwrap_or(Reply::Nil),
                     None => self.carry_out(cx, command, &mut changes),
                 },

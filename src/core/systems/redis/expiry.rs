@@ -1,7 +1,8 @@
 //! Active expiry: the cycles in which a Redis master deletes expired keys.
 
 use super::server::{Server, alarm};
-use crate::sim::{ClockKind, Cx, Local, Micros};
+use super::testimony::gone_at;
+use crate::sim::{ClockKind, Cx, Micros};
 use crate::systems::Locks;
 
 impl Server {
@@ -16,10 +17,8 @@ impl Server {
         if let Some((_, timer)) = self.alarms.sweep.take() {
             cx.cancel(timer);
         }
-        self.alarms.sweep = end.map(|end| {
-            let at = Local(end.saturating_add(1).saturating_mul(1_000));
-            (end, cx.timer(ClockKind::Wall, at, alarm::END))
-        });
+        self.alarms.sweep =
+            end.map(|end| (end, cx.timer(ClockKind::Wall, gone_at(end), alarm::END)));
     }
 
     /// A key has expired. Schedules the next of the ten expiry cycles a second.

@@ -19,22 +19,14 @@ impl Server {
         if self.group.is_empty() {
             return self.witness.facts(now, clocks, self.ttl);
         }
-        let mut facts = vec![self.role_fact()];
-        if self.is_master() {
-            facts.extend(self.witness.facts(now, clocks, self.ttl));
-        } else {
-            facts.extend(self.witness.copies(&self.keys, now, clocks, self.ttl));
-        }
-        facts
-    }
-
-    /// The fact that shows the server's role.
-    fn role_fact(&self) -> Fact {
-        let value = match self.upstream {
-            None => vec![Piece::Word("primary")],
-            Some(upstream) => vec![Piece::Word("replica of"), Piece::Client(upstream.master)],
+        let (value, locks) = match self.upstream {
+            None => (vec![Piece::Word("primary")], self.witness.facts(now, clocks, self.ttl)),
+            Some(upstream) => (
+                vec![Piece::Word("replica of"), Piece::Client(upstream.master)],
+                self.witness.copies(&self.keys, now, clocks, self.ttl),
+            ),
         };
-        role(value)
+        std::iter::once(role(value)).chain(locks).collect()
     }
 }
 

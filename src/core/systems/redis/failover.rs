@@ -124,12 +124,10 @@ impl Server {
     /// `FAILOVER`: pauses writes until the replica has caught up, then promotes it.
     pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Locks>, to: Option<ProcId>) -> Reply {
         let there = |l: &&ReplicaLink| l.online && to.is_none_or(|to| l.peer == to);
-        let Some(link) = self.replicas.iter().find(there).copied() else {
+        let may_begin = self.is_master() && self.handing_to.is_none();
+        let Some(link) = self.replicas.iter().find(there).filter(|_| may_begin) else {
             return Reply::Error(Refusal::FailOver);
         };
-        if !self.is_master() || self.handing_to.is_some() {
-            return Reply::Error(Refusal::FailOver);
-        }
         self.handing_to = Some(link.peer);
         self.pause(cx, i64::MAX / 1_000, true);
         Reply::OK

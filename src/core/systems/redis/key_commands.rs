@@ -5,13 +5,17 @@ use super::protocol::{Bounds, Command, Lifetime, Refusal, SetCommand, SetConditi
 use super::string::Text;
 use super::version::Version;
 
-/// A command, or the name of a feature that is not modelled.
-type Parsed = Result<Command, String>;
+/// A command, or the error with which it fails when executed.
+type Parsed = Result<Command, Refusal>;
 
 /// The command with this name in capitals, or `None` if it is no command on keys. The caller has
-/// checked the number of arguments.
-pub fn key_command(name: &str, args: &[Text], version: Version) -> Option<Parsed> {
-    CommandParser { name, args, version }.keys()
+/// checked the number of arguments. An error names a feature that is not modelled.
+pub fn key_command(name: &str, args: &[Text], version: Version) -> Option<Result<Command, String>> {
+    let parser = CommandParser { name, args, version };
+    if name == "DELEX" && args.len() == 3 && matches!(parser.word(1).as_str(), "IFDEQ" | "IFDNE") {
+        return Some(Err("DELEX by digest".into()));
+    }
+    Some(Ok(parser.keys()?.unwrap_or_else(|refusal| Command::Malformed { refusal, writes: true })))
 }
 
 struct CommandParser<'a> {
@@ -43,16 +47,6 @@ impl SetOptions {
     }
 }
 
-/// A command that fails with this error when executed.
-fn wrong(refusal: Refusal) -> Parsed {
-    Ok(Command::Malformed { refusal, writes: true })
-}
-
-/// Turns a refusal into a command that fails when executed.
-fn settle(result: Result<Command, Refusal>) -> Parsed {
-    result.or_else(wrong)
-}
-
 impl CommandParser<'_> {
     fn key(&self) -> Text {
         self.text(0)
@@ -75,13 +69,13 @@ impl CommandParser<'_> {
         Some(match self.name {
             "GET" => Ok(Command::Get(key)),
             "MGET" => Ok(Command::GetMany(self.args.to_vec())),
-            "SET" => settle(self.set()),
+            "SET" => self.set(),
             "SETNX" => Ok(self.set_as(1, SetCondition::Absent, Lifetime::Forever, SetReply::Count)),
             "GETSET" => Ok(self.set_as(1, SetCondition::Always, Lifetime::Forever, SetReply::Old)),
             "SETEX" | "PSETEX" => self.set_with_life(),
             "MSET" | "MSETNX" => self.set_many(),
             "GETDEL" => Ok(Command::GetDel(key)),
-            "GETEX" => settle(self.get_and_expire(key)),
+            "GETEX" => self.get_and_expire(key),
             "APPEND" => Ok(Command::Append(key, self.text(1))),
             "DEL" | "UNLINK" => Ok(Command::Del(self.args.to_vec())),
             "DELIFEQ" => Ok(Command::DelIf(key, SetCondition::Equal(self.text(1)))),
@@ -91,16 +85,15 @@ impl CommandParser<'_> {
             "PTTL" => Ok(Command::Left { key, seconds: false, absolute: false }),
             "EXPIRETIME" => Ok(Command::Left { key, seconds: true, absolute: true }),
             "PEXPIRETIME" => Ok(Command::Left { key, seconds: false, absolute: true }),
-            "EXPIRE" | "PEXPIRE" | "EXPIREAT" | "PEXPIREAT" => settle(self.expire(key)),
+            "EXPIRE" | "PEXPIRE" | "EXPIREAT" | "PEXPIREAT" => self.expire(key),
             "PERSIST" => Ok(Command::Persist(key)),
             "INCR" => Ok(Command::Add(key, 1)),
             "DECR" => Ok(Command::Add(key, -1)),
-            "INCRBY" => settle(self.number(1).map(|by| Command::Add(key, by))),
-            "DECRBY" => settle(
-                self.number(1)
-                    .and_then(|by| by.checked_neg().ok_or(Refusal::Overflow))
-                    .map(|by| Command::Add(key, by)),
-            ),
+            "INCRBY" => self.number(1).map(|by| Command::Add(key, by)),
+            "DECRBY" => self
+                .number(1)
+                .and_then(|by| by.checked_neg().ok_or(Refusal::Overflow))
+                .map(|by| Command::Add(key, by)),
             "TYPE" => Ok(Command::Type(key)),
             "STRLEN" => Ok(Command::Strlen(key)),
             "LPUSH" | "RPUSH" | "LPUSHX" | "RPUSHX" => Ok(Command::Push {
@@ -118,7 +111,7 @@ impl CommandParser<'_> {
             "DBSIZE" => Ok(Command::DbSize),
             "FLUSHALL" | "FLUSHDB" => match (self.word(0).as_str(), self.args.len()) {
                 ("", 0) | ("SYNC" | "ASYNC", 1) => Ok(Command::Flush),
-                _ => wrong(Refusal::Syntax),
+                _ => Err(Refusal::Syntax),
             },
             "PING" if self.args.is_empty() => Ok(Command::Ping),
             _ => return None,
@@ -132,14 +125,11 @@ impl CommandParser<'_> {
 
     fn set_with_life(&self) -> Parsed {
         let unit = if self.name == "SETEX" { "EX" } else { "PX" };
-        settle(
-            self.life_of(unit, 1)
-                .map(|life| self.set_as(2, SetCondition::Always, life, SetReply::Plain)),
-        )
+        Ok(self.set_as(2, SetCondition::Always, self.life_of(unit, 1)?, SetReply::Plain))
     }
 
     fn set_many(&self) -> Parsed {
-        let (pairs, []) = self.args.as_chunks() else { return wrong(Refusal::Arguments) };
+        let (pairs, []) = self.args.as_chunks() else { return Err(Refusal::Arguments) };
         let pairs = pairs.iter().map(|[key, value]| (key.clone(), value.clone()));
         let only = if self.name == "MSETNX" { SetCondition::Absent } else { SetCondition::Always };
         Ok(Command::SetMany(pairs.collect(), only))
@@ -158,7 +148,7 @@ impl CommandParser<'_> {
     }
 
     /// Parses `SET key value` and its options, in any order.
-    fn set(&self) -> Result<Command, Refusal> {
+    fn set(&self) -> Parsed {
         let options = self.options(2)?;
         let life = options.life(self)?;
         Ok(self.set_as(1, options.only, life, options.reply))
@@ -210,7 +200,7 @@ impl CommandParser<'_> {
         Ok(options)
     }
 
-    fn get_and_expire(&self, key: Text) -> Result<Command, Refusal> {
+    fn get_and_expire(&self, key: Text) -> Parsed {
         let options = self.options(1)?;
         let life = match options.unit.as_deref() {
             None => Ok(None),
@@ -226,12 +216,11 @@ impl CommandParser<'_> {
             ("", 1) => Ok(Command::Del(vec![key])),
             ("IFEQ", 3) => Ok(Command::DelIf(key, SetCondition::Equal(self.text(2)))),
             ("IFNE", 3) => Ok(Command::DelIf(key, SetCondition::Unequal(self.text(2)))),
-            ("IFDEQ" | "IFDNE", 3) => Err("DELEX by digest".into()),
-            _ => wrong(Refusal::Syntax),
+            _ => Err(Refusal::Syntax),
         }
     }
 
-    fn expire(&self, key: Text) -> Result<Command, Refusal> {
+    fn expire(&self, key: Text) -> Parsed {
         let mut only = Bounds::default();
         for place in 2..self.args.len() {
             match self.word(place).as_str() {

@@ -4,11 +4,12 @@ use std::collections::VecDeque;
 
 use super::commands::{CommandResult, Engine};
 use super::config::{Config, ConfigParameter, Notify, Policy};
+use super::connection::{Caller, Connection};
 use super::keyspace::{KeyEvent, KeyValue};
 use super::protocol::{Bounds, Command, Lifetime, Packet, Refusal, Reply, SetCondition};
 use super::server::Server;
 use super::string::Text;
-use crate::sim::{ConnId, Cx, ProcId};
+use crate::sim::{ConnId, Cx};
 use crate::systems::{Body, Locks};
 
 impl Engine<'_> {
@@ -198,17 +199,17 @@ impl Server {
     pub(super) fn other_command(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        whose: (ConnId, ProcId),
+        caller: Caller,
         command: &Command,
     ) -> Option<Option<Reply>> {
         Some(match command {
             Command::Subscribe(channels, patterns) => {
-                self.subscribe(cx, whose, channels, *patterns)
+                confirm(cx, caller.conn, self.session(caller).subscribe(channels, *patterns))
             }
             Command::Unsubscribe(channels, patterns) => {
-                self.unsubscribe(cx, whose, channels, *patterns)
+                confirm(cx, caller.conn, self.session(caller).unsubscribe(channels, *patterns))
             }
-            Command::Ping if self.session(whose.0, whose.1).listens() => {
+            Command::Ping if self.session(caller).listens() => {
                 let words = ["pong", ""].map(|word| Reply::Bulk(Text::Word(word.into())));
                 Some(Reply::Array(words.to_vec()))
             }
@@ -291,53 +292,6 @@ impl Server {
         heard
     }
 
-    fn subscribe(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        (conn, peer): (ConnId, ProcId),
-        channels: &[Text],
-        patterns: bool,
-    ) -> Option<Reply> {
-        let mut first = None;
-        for channel in channels {
-            let session = self.session(conn, peer);
-            let list = if patterns { &mut session.patterns } else { &mut session.channels };
-            if !list.contains(channel) {
-                list.push(channel.clone());
-            }
-            let count = session.channels.len() + session.patterns.len();
-            let what = if patterns { "psubscribe" } else { "subscribe" };
-            let reply = listening(what, Reply::Bulk(channel.clone()), count as i64);
-            confirm(cx, conn, &mut first, reply);
-        }
-        first
-    }
-
-    fn unsubscribe(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        (conn, peer): (ConnId, ProcId),
-        channels: &[Text],
-        patterns: bool,
-    ) -> Option<Reply> {
-        let what = if patterns { "punsubscribe" } else { "unsubscribe" };
-        let session = self.session(conn, peer);
-        let list = if patterns { &session.patterns } else { &session.channels };
-        let all = if channels.is_empty() { list.clone() } else { channels.to_vec() };
-        let mut first = None;
-        for channel in all {
-            let session = self.session(conn, peer);
-            let list = if patterns { &mut session.patterns } else { &mut session.channels };
-            list.retain(|c| *c != channel);
-            let count = session.channels.len() + session.patterns.len();
-            let reply = listening(what, Reply::Bulk(channel), count as i64);
-            confirm(cx, conn, &mut first, reply);
-        }
-        let session = self.session(conn, peer);
-        let left = (session.channels.len() + session.patterns.len()) as i64;
-        Some(first.unwrap_or_else(|| listening(what, Reply::Nil, left)))
-    }
-
     fn configure(&mut self, cx: &mut Cx<'_, Locks>, settings: &[ConfigParameter]) -> Reply {
         for setting in settings {
             if matches!(setting, ConfigParameter::AppendOnly(true))
@@ -355,10 +309,10 @@ impl Server {
     /// Evicts keys when out of memory. Key sizes are not modelled, so any memory limit counts as
     /// exceeded.
     pub(super) fn make_room(&mut self, cx: &mut Cx<'_, Locks>) {
-        if self.config.max_memory == 0 || self.config.policy == Policy::NoEviction {
-            return;
-        }
-        if !self.is_master() {
+        if self.config.max_memory == 0
+            || self.config.policy == Policy::NoEviction
+            || !self.is_master()
+        {
             return;
         }
         let all = self.config.policy == Policy::AllKeys;
@@ -401,18 +355,53 @@ fn matches(pattern: &Text, channel: &Text) -> bool {
     fits(pattern.to_string().as_bytes(), channel.to_string().as_bytes())
 }
 
-/// A subscription reply: its kind, the channel and the current number of subscriptions.
-fn listening(what: &str, channel: Reply, count: i64) -> Reply {
-    Reply::Array(vec![Reply::Bulk(Text::Word(what.into())), channel, Reply::Number(count)])
+impl Connection {
+    fn subscriptions(&mut self, patterns: bool) -> &mut Vec<Text> {
+        if patterns { &mut self.patterns } else { &mut self.channels }
+    }
+
+    fn subscribe(&mut self, channels: &[Text], patterns: bool) -> Vec<Reply> {
+        let what = if patterns { "psubscribe" } else { "subscribe" };
+        let add = |channel: &Text| {
+            if !self.subscriptions(patterns).contains(channel) {
+                self.subscriptions(patterns).push(channel.clone());
+            }
+            self.listening(what, Reply::Bulk(channel.clone()))
+        };
+        channels.iter().map(add).collect()
+    }
+
+    fn unsubscribe(&mut self, channels: &[Text], patterns: bool) -> Vec<Reply> {
+        let what = if patterns { "punsubscribe" } else { "unsubscribe" };
+        let all = if channels.is_empty() {
+            self.subscriptions(patterns).clone()
+        } else {
+            channels.to_vec()
+        };
+        if all.is_empty() {
+            return vec![self.listening(what, Reply::Nil)];
+        }
+        let remove = |channel: Text| {
+            self.subscriptions(patterns).retain(|own| *own != channel);
+            self.listening(what, Reply::Bulk(channel))
+        };
+        all.into_iter().map(remove).collect()
+    }
+
+    /// A subscription reply: its kind, the channel and the current number of subscriptions.
+    fn listening(&self, what: &str, channel: Reply) -> Reply {
+        let count = (self.channels.len() + self.patterns.len()) as i64;
+        Reply::Array(vec![Reply::Bulk(Text::Word(what.into())), channel, Reply::Number(count)])
+    }
 }
 
-/// Confirms one channel of a command. The first confirmation is the reply, and later ones are
+/// Confirms the channels of a command. The first confirmation is the reply, and later ones are
 /// pushed.
-fn confirm(cx: &mut Cx<'_, Locks>, conn: ConnId, first: &mut Option<Reply>, reply: Reply) {
-    match first {
-        None => *first = Some(reply),
-        Some(_) => {
-            cx.send(conn, Body::new(reply.name(), 0, Packet::Push(reply)), None);
-        }
+fn confirm(cx: &mut Cx<'_, Locks>, conn: ConnId, confirmations: Vec<Reply>) -> Option<Reply> {
+    let mut confirmations = confirmations.into_iter();
+    let first = confirmations.next();
+    for reply in confirmations {
+        cx.send(conn, Body::new(reply.name(), 0, Packet::Push(reply)), None);
     }
+    first
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::commands::Engine;
 use super::config::{Config, Start};
-use super::connection::{Blocked, Connection};
+use super::connection::{Blocked, Caller, Connection};
 use super::instruction::{Action, NamedRequest};
 use super::keyspace::Keyspace;
 use super::persistence::Files;
@@ -36,7 +36,7 @@ pub struct Server {
     /// Which scripts are in the script cache.
     pub(super) scripts: [bool; Script::COUNT],
     /// The programs' own scripts that have arrived and not run, each with its connection and request.
-    typed: Vec<((ConnId, u64), Rc<NamedRequest>)>,
+    typed: Vec<(Caller, Rc<NamedRequest>)>,
     /// The replication offset.
     pub(super) offset: u64,
     pub(super) upstream: Option<Upstream>,
@@ -145,7 +145,7 @@ impl Server {
         self.upstream.is_none()
     }
 
-    pub(super) fn session(&mut self, conn: ConnId, peer: ProcId) -> &mut Connection {
+    pub(super) fn session(&mut self, Caller { conn, peer, .. }: Caller) -> &mut Connection {
         let place = self.sessions.iter().position(|s| s.conn == conn).unwrap_or_else(|| {
             self.sessions.push(Connection::new(conn, peer));
             self.sessions.len() - 1
@@ -186,35 +186,28 @@ impl Server {
     }
 
     /// Runs the checks that precede a command, in Redis's order.
-    fn admission(
-        &mut self,
-        cx: &Cx<'_, Locks>,
-        conn: ConnId,
-        peer: ProcId,
-        command: &Command,
-    ) -> Admission {
+    fn admission(&mut self, cx: &Cx<'_, Locks>, caller: Caller, command: &Command) -> Admission {
         let now = Server::now(cx);
         let (version, refuses) = (self.start.version, self.refuses_writes(now));
         let (short, paused) = (self.config.max_memory > 0, self.paused);
-        let session = self.session(conn, peer);
+        let session = self.session(caller);
         let inside = session.queue.is_some();
         let queue = session.queue.as_deref().unwrap_or_default();
         let exec = matches!(command, Command::Exec);
         let any =
             |f: fn(&Command) -> bool| f(command) || (exec && queue.iter().any(|queued| f(queued)));
-        if let Command::Rejected(refusal) = command {
-            return Admission::Refused(*refusal, true);
-        }
-        let unfit = match command {
-            Command::Multi if inside => Some(Refusal::Nested),
-            Command::Watch(_) if inside => Some(Refusal::WatchInside),
-            _ => None,
-        };
-        if let Some(refusal) = unfit {
-            return Admission::Refused(refusal, version.spoils());
-        }
-        if inside && command.stands_alone() {
-            return Admission::Refused(Refusal::Inside, true);
+        match command {
+            Command::Rejected(refusal) => return Admission::Refused(*refusal, true),
+            Command::Multi if inside => {
+                return Admission::Refused(Refusal::Nested, version.spoils());
+            }
+            Command::Watch(_) if inside => {
+                return Admission::Refused(Refusal::WatchInside, version.spoils());
+            }
+            _ if inside && command.stands_alone() => {
+                return Admission::Refused(Refusal::Inside, true);
+            }
+            _ => {}
         }
         let crowded = inside && !command.is_never_queued() && !version.queues_when_short();
         if short && (any(Command::grows) || crowded) {
@@ -232,28 +225,17 @@ impl Server {
         {
             return Admission::Postponed;
         }
-        if inside && !exec && !command.is_never_queued() {
-            Admission::Queued
-        } else {
-            Admission::Run
-        }
+        if inside && !command.is_never_queued() { Admission::Queued } else { Admission::Run }
     }
 
-    fn serve(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        peer: ProcId,
-        request: u64,
-        command: Rc<Command>,
-    ) {
+    fn serve(&mut self, cx: &mut Cx<'_, Locks>, caller: Caller, command: Rc<Command>) {
+        let Caller { conn, peer, request } = caller;
         self.make_room(cx);
-        match self.admission(cx, conn, peer, &command) {
+        match self.admission(cx, caller, &command) {
             Admission::Refused(refusal, spoils) => {
-                let session = self.session(conn, peer);
-                let refused_exec = matches!(*command, Command::Exec);
+                let session = self.session(caller);
                 session.spoiled |= spoils && session.queue.is_some();
-                if refused_exec {
+                if matches!(*command, Command::Exec) {
                     session.forget_transaction();
                 }
                 let reply = Reply::Error(refusal);
@@ -261,11 +243,11 @@ impl Server {
                 Server::answer(cx, conn, request, reply);
             }
             Admission::Postponed => {
-                self.session(conn, peer).blocked = Some(Blocked::Paused(request, command));
+                self.session(caller).blocked = Some(Blocked::Paused(caller, command));
                 self.postponed.push(conn);
             }
             Admission::Queued => {
-                if let Some(queue) = &mut self.session(conn, peer).queue {
+                if let Some(queue) = &mut self.session(caller).queue {
                     queue.push(command);
                 }
                 Server::answer(cx, conn, request, Reply::Word("QUEUED"));
@@ -273,15 +255,15 @@ impl Server {
             Admission::Run => {
                 let before = self.offset;
                 self.context = Some(CommandContext::of(peer, &command, request));
-                let typed = self.typed.iter().position(|own| own.0 == (conn, request));
+                let typed = self.typed.iter().position(|own| own.0 == caller);
                 let reply = match typed.map(|index| self.typed.remove(index).1) {
-                    Some(named) => self.run_script(cx, (peer, request), &named),
-                    None => self.perform(cx, conn, peer, request, &command),
+                    Some(named) => self.run_script(cx, caller, &named),
+                    None => self.perform(cx, caller, &command),
                 };
                 self.context = None;
                 let (offset, all) = (self.offset, self.start.version.waits_for_all());
                 if offset != before || all {
-                    self.session(conn, peer).offset = offset;
+                    self.session(caller).offset = offset;
                 }
                 if let Some(reply) = reply {
                     self.witness.answered(cx, &command, &reply, peer);
@@ -292,33 +274,23 @@ impl Server {
     }
 
     /// Handles an incoming command. It queues behind any blocked command on the same connection.
-    fn receive(
-        &mut self,
-        cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        peer: ProcId,
-        request: u64,
-        command: Rc<Command>,
-    ) {
-        let session = self.session(conn, peer);
+    fn receive(&mut self, cx: &mut Cx<'_, Locks>, caller: Caller, command: Rc<Command>) {
+        let session = self.session(caller);
         if session.is_busy() {
-            session.held.push_back((request, command));
+            session.held.push_back((caller, command));
         } else {
-            self.serve(cx, conn, peer, request, command);
+            self.serve(cx, caller, command);
         }
         self.ask_for_acks(cx);
     }
 
     /// Serves the commands that queued while the connection was blocked.
     pub(super) fn unblock(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
-        loop {
-            let Some(session) = self.sessions.iter_mut().find(|s| s.conn == conn) else { return };
-            if session.blocked.is_some() {
-                return;
-            }
-            let Some((request, command)) = session.held.pop_front() else { return };
-            let peer = session.peer;
-            self.serve(cx, conn, peer, request, command);
+        while let Some(session) = self.sessions.iter_mut().find(|s| s.conn == conn)
+            && session.blocked.is_none()
+            && let Some((caller, command)) = session.held.pop_front()
+        {
+            self.serve(cx, caller, command);
         }
     }
 
@@ -342,9 +314,8 @@ impl Server {
         cx.cancel(paused.timer);
         for conn in std::mem::take(&mut self.postponed) {
             let Some(session) = self.sessions.iter_mut().find(|s| s.conn == conn) else { continue };
-            if let Some(Blocked::Paused(request, command)) = session.blocked.take() {
-                let peer = session.peer;
-                self.serve(cx, conn, peer, request, command);
+            if let Some(Blocked::Paused(caller, command)) = session.blocked.take() {
+                self.serve(cx, caller, command);
                 self.unblock(cx, conn);
             }
         }
@@ -374,16 +345,15 @@ impl Server {
             cx.send(conn, Inquiry::answer(body.request, *token, holds), None);
             return;
         }
+        let caller = Caller { conn, peer: from, request: body.request };
         if let Some(named) = body.get::<Rc<NamedRequest>>() {
             if let Action::Script(..) = named.instruction.action {
-                self.typed.push(((conn, body.request), named.clone()));
+                self.typed.push((caller, named.clone()));
             }
-            return self.receive(cx, conn, from, body.request, named.command.clone());
+            return self.receive(cx, caller, named.command.clone());
         }
         match body.get::<Packet>() {
-            Some(Packet::Ask(command)) => {
-                self.receive(cx, conn, from, body.request, command.clone())
-            }
+            Some(Packet::Ask(command)) => self.receive(cx, caller, command.clone()),
             Some(Packet::Close) => {
                 // The pending commands of a closed connection never run.
                 self.sessions.retain(|s| s.conn != conn);
@@ -516,9 +486,4 @@ impl Actor<Locks> for Server {
         // A replica's keys are deleted only by its master.
         self.is_master() && self.keys.earliest_end().is_some()
     }
-}
-
-/// A script's index in the script cache.
-pub(super) fn place_of(script: Script) -> usize {
-    script as usize
 }

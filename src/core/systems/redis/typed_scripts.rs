@@ -1,5 +1,6 @@
 //! Runs a program's own script on the server, at one reading of its clock.
 
+use super::connection::Caller;
 use super::instruction::{Action, NamedRequest};
 use super::key_names::stored_key;
 use super::keyspace::KeyEvent;
@@ -10,7 +11,7 @@ use super::signatures::Signature;
 use super::string::Text;
 use super::testimony::{CommandContext, LockKeys};
 use crate::judge::{Ask, LockId};
-use crate::sim::{Cx, ProcId};
+use crate::sim::Cx;
 use crate::systems::Locks;
 
 impl Server {
@@ -18,7 +19,7 @@ impl Server {
     pub(super) fn run_script(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        (by, request): (ProcId, u64),
+        Caller { peer: by, request, .. }: Caller,
         named: &NamedRequest,
     ) -> Option<Reply> {
         let Action::Script(script, _, locks) = &named.instruction.action else { return None };
@@ -52,23 +53,16 @@ impl Server {
         let is_untouched = changes
             .iter()
             .all(|change| change.0 != LockKeys::lock(lock) || change.1 == KeyEvent::Expired);
-        match (result, named.ask) {
-            (Err(failure), ask) => {
-                self.witness.refuses(
-                    cx,
-                    (lock, by),
-                    ask.unwrap_or(Ask::Holder),
-                    Some(failure.text),
-                );
-                Some(Reply::Error(failure.refusal))
-            }
-            (Ok(reply), Some(ask))
-                if is_untouched && matches!(reply, Reply::Nil | Reply::Number(0)) =>
-            {
-                self.witness.refuses(cx, (lock, by), ask, None);
-                Some(reply)
-            }
-            (Ok(reply), _) => Some(reply),
+        let reply = result.unwrap_or_else(|failure| {
+            let ask = named.ask.unwrap_or(Ask::Holder);
+            self.witness.refuses(cx, (lock, by), ask, Some(failure.text));
+            Reply::Error(failure.refusal)
+        });
+        if let (Reply::Nil | Reply::Number(0), Some(ask)) = (&reply, named.ask)
+            && is_untouched
+        {
+            self.witness.refuses(cx, (lock, by), ask, None);
         }
+        Some(reply)
     }
 }

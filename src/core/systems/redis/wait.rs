@@ -1,9 +1,9 @@
 //! `WAIT` and `WAITAOF`: block a connection until replicas or files have its writes.
 
-use super::connection::Blocked;
+use super::connection::{Blocked, Caller};
 use super::protocol::{Command, Refusal, Reply};
 use super::server::{Server, alarm};
-use crate::sim::{ClockKind, ConnId, Cx, Micros, ProcId};
+use crate::sim::{ClockKind, ConnId, Cx, Micros};
 use crate::systems::Locks;
 
 impl Server {
@@ -12,9 +12,7 @@ impl Server {
     pub(super) fn wait(
         &mut self,
         cx: &mut Cx<'_, Locks>,
-        conn: ConnId,
-        peer: ProcId,
-        request: u64,
+        caller: Caller,
         command: &Command,
     ) -> Option<Reply> {
         let (local, replicas, timeout) = match command {
@@ -28,7 +26,7 @@ impl Server {
             return Some(Reply::Error(refusal));
         }
         let replicas = usize::try_from(replicas).unwrap_or(0);
-        let offset = self.session(conn, peer).offset;
+        let offset = self.session(caller).offset;
         if self.is_enough(offset, replicas, local) {
             return Some(self.count(offset, local));
         }
@@ -36,10 +34,10 @@ impl Server {
         let timer = (timeout > 0).then(|| {
             let span = Micros::from_millis(timeout.unsigned_abs().min(1 << 50));
             let at = cx.clock(ClockKind::Mono).plus(span);
-            cx.timer(ClockKind::Mono, at, alarm::WAIT | u64::from(conn.0))
+            cx.timer(ClockKind::Mono, at, alarm::WAIT | u64::from(caller.conn.0))
         });
-        let blocked = Blocked::Replicas { request, replicas, local, offset, timer };
-        self.session(conn, peer).blocked = Some(blocked);
+        let blocked = Blocked::Replicas { request: caller.request, replicas, local, offset, timer };
+        self.session(caller).blocked = Some(blocked);
         None
     }
 
@@ -52,17 +50,12 @@ impl Server {
     }
 
     /// Inside a transaction, a wait returns the current count without blocking.
-    pub(super) fn wait_in_transaction(
-        &mut self,
-        conn: ConnId,
-        peer: ProcId,
-        command: &Command,
-    ) -> Reply {
+    pub(super) fn wait_in_transaction(&mut self, caller: Caller, command: &Command) -> Reply {
         let local = match command {
             Command::WaitAof { local, .. } => Some(*local > 0),
             _ => None,
         };
-        let offset = self.session(conn, peer).offset;
+        let offset = self.session(caller).offset;
         self.unfit_wait(local).map_or_else(|| self.count(offset, local), Reply::Error)
     }
 
