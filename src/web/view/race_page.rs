@@ -17,7 +17,7 @@ use super::course_frame::course_frame;
 use super::handlers::on_copy;
 use super::race_track::{RacePhase, RaceTrack};
 use super::translation::translatable;
-use super::widgets::button;
+use super::widgets::{button, toggle_button};
 use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
 use crate::browser::svg_nodes::node;
@@ -191,11 +191,7 @@ fn scripts(open: &OpenRace, faults: &[String], choose: &Callback<Vec<String>>) -
     let buttons = open.race.scripts.iter().map(|script| {
         let (pressed, edits) = (script.edits == faults, script.edits.clone());
         let onclick = choose.reform(move |_: MouseEvent| edits.clone());
-        html! {
-            <button type="button" class="plain" aria-pressed={pressed.to_string()} {onclick}>
-                { isolated(&script.title) }
-            </button>
-        }
+        toggle_button("plain", pressed, onclick, isolated(&script.title))
     });
     html! {
         <div class="acts screen" role="group" aria-label={strings::RACE_SCRIPTS}>

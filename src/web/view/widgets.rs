@@ -24,6 +24,26 @@ pub fn button(
     html! { <button type="button" {class} {onclick}>{ words.into() }</button> }
 }
 
+/// A button whose `name` tells a screen reader more than its words do.
+pub fn named_button(
+    class: &'static str,
+    name: String,
+    onclick: Callback<MouseEvent>,
+    words: impl Into<Html>,
+) -> Html {
+    html! { <button type="button" {class} aria-label={name} {onclick}>{ words.into() }</button> }
+}
+
+/// A button that stays pressed while its choice applies.
+pub fn toggle_button(
+    class: &'static str,
+    is_pressed: bool,
+    onclick: Callback<MouseEvent>,
+    words: impl Into<Html>,
+) -> Html {
+    html! { <button type="button" {class} aria-pressed={is_pressed.to_string()} {onclick}>{ words.into() }</button> }
+}
+
 /// An icon of a button, 20 by 20.
 pub fn icon(path: &'static str) -> Html {
     svg_icon(classes!("icon"), path)

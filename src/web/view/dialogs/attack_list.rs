@@ -12,6 +12,7 @@ use yew::prelude::*;
 use crate::browser::adversary_workers::SearchProgress;
 use crate::browser::dispatch::Shared;
 use crate::view::translation::translatable;
+use crate::view::widgets::named_button;
 
 #[derive(Properties, PartialEq)]
 pub struct AttackListProps {
@@ -88,7 +89,8 @@ impl Told {
 
     fn row(&self, has_outcome: bool, on_watch: &Callback<Vec<String>>) -> Html {
         let Told { attack, sentence, .. } = self;
-        let edits = attack.edits.clone();
+        let (edits, name) =
+            (attack.edits.clone(), format!("{}: {sentence}", strings::WATCH_ATTACK));
         html! {
             <li key={attack.edits.join(";")}>
                 <p>
@@ -97,14 +99,7 @@ impl Told {
                         { self.outcome_in_tone() }
                     }
                 </p>
-                <button
-                    type="button"
-                    class="plain"
-                    aria-label={format!("{}: {sentence}", strings::WATCH_ATTACK)}
-                    onclick={on_watch.reform(move |_| edits.clone())}
-                >
-                    { strings::WATCH_ATTACK }
-                </button>
+                { named_button("plain", name, on_watch.reform(move |_| edits.clone()), strings::WATCH_ATTACK) }
             </li>
         }
     }

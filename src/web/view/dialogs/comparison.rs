@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::frame::{Dialog, picture_width};
 use crate::browser::dispatch::{Dispatcher, Shared, on_click};
 use crate::browser::svg_nodes::node;
-use crate::view::widgets::tone;
+use crate::view::widgets::{named_button, tone};
 
 #[derive(Properties, PartialEq)]
 pub struct ComparisonProps {
@@ -71,14 +71,7 @@ fn side(props: &ComparisonProps, index: usize, picture: Option<Html>) -> Html {
         <section class="edge-side" aria-label={side.name.clone()}>
             <div class="versus-head">
                 <h3>{ outcome(&props.comparison, index) }</h3>
-                <button
-                    type="button"
-                    class="plain"
-                    {onclick}
-                    aria-label={strings::act_on(strings::WATCH_THIS_RUN, &side.name)}
-                >
-                    { strings::WATCH_THIS_RUN }
-                </button>
+                { named_button("plain", strings::act_on(strings::WATCH_THIS_RUN, &side.name), onclick, strings::WATCH_THIS_RUN) }
             </div>
             <section
                 class="edge-picture"

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::browser::versioned_draft::VersionedDraft;
 use crate::browser::{date_and_time, drafts, storage};
+use crate::view::widgets::named_button;
 
 /// For above an editor, where a long program cannot push it out of sight.
 pub fn storage_note() -> Html {
@@ -52,9 +53,7 @@ fn entry(version: &Version, programs: Vec<String>, on_restore: &Callback<Vec<Str
                 <strong class="word-fenced">{ strings::VERSION_PASSED }</strong>
             }
             <span class="quiet">{ time }</span>
-            <button type="button" class="quietly" aria-label={name} onclick={on_restore.reform(move |_| texts.clone())}>
-                { strings::RESTORE_VERSION }
-            </button>
+            { named_button("quietly", name, on_restore.reform(move |_| texts.clone()), strings::RESTORE_VERSION) }
             for program in programs {
                 <pre dir="ltr">{ program }</pre>
             }

@@ -16,7 +16,7 @@ use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::view::evidence::badges;
 use crate::view::handlers::on_click_then;
-use crate::view::widgets::{button, icon};
+use crate::view::widgets::{button, icon, toggle_button};
 
 /// The hit tolerance around a mark, in pixels.
 const REACH: i32 = 14;
@@ -118,14 +118,7 @@ pub fn chosen(StateProps { state, to }: &StateProps) -> Html {
                     { button("plain", act_and_keep_focus(to, Action::Hand(Act::Lose(id), state.head().at)), strings::LOSE_MESSAGE) }
                 }
                 if !in_perspective {
-                    <button
-                        type="button"
-                        class="plain"
-                        aria-pressed={asked.to_string()}
-                        onclick={on_select(to, SelectAction::Why(Some(event)))}
-                    >
-                        { strings::ASK_WHY }
-                    </button>
+                    { toggle_button("plain", asked, on_select(to, SelectAction::Why(Some(event))), strings::ASK_WHY) }
                     if state.head().event != Some(event) {
                         { button("plain", go, strings::GO_THERE) }
                     }

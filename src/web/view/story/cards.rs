@@ -7,6 +7,7 @@ use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::widgets::toggle_button;
 
 /// The wasteful tray always comes first, so the order gives no hint.
 const TRAYS: [Class; 2] = [Class::Efficiency, Class::Correctness];
@@ -17,16 +18,7 @@ pub fn card(index: usize, props: &StateProps) -> Html {
     let (card, chosen) = (&cards[index], props.state.story.answers().trays[index]);
     let trays = TRAYS.map(|tray| {
         let onclick = on_click(&props.to, Action::Answer(AnswerAction::Sort(tray)));
-        html! {
-            <button
-                type="button"
-                class="plain"
-                aria-pressed={(chosen == Some(tray)).to_string()}
-                {onclick}
-            >
-                { strings::tray(tray) }
-            </button>
-        }
+        toggle_button("plain", chosen == Some(tray), onclick, strings::tray(tray))
     });
     html! {
         <>

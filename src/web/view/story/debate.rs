@@ -14,7 +14,7 @@ use crate::browser;
 use crate::browser::dispatch::{Dispatcher, Shared, StateProps, on_click};
 use crate::browser::svg_nodes::node;
 use crate::view::dialogs::frame::Dialog;
-use crate::view::widgets::button;
+use crate::view::widgets::{button, toggle_button};
 
 /// The slide of a point.
 pub fn point(index: usize, props: &StateProps) -> Html {
@@ -50,9 +50,7 @@ fn open_point(props: &StateProps, index: usize, point: &DebatePoint, shown: usiz
         let figures = (i == shown).then(|| format!("{changed}{}", given()));
         html! {
             <li>
-                <button type="button" class="link" aria-pressed={now.to_string()} {onclick}>
-                    { isolated(title) }
-                </button>
+                { toggle_button("link", now, onclick, isolated(title)) }
                 <span class="says">{ isolated(&run.shows) }</span>
                 if let Some(figures) = figures {
                     <span class="figures-of">{ isolated(&figures) }</span>

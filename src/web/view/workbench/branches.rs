@@ -19,7 +19,7 @@ use crate::view::handlers::on_click_then;
 use crate::view::open_file::OpenFile;
 use crate::view::storage_warning::save_button;
 use crate::view::translation::translatable;
-use crate::view::widgets::{button, tone};
+use crate::view::widgets::{button, named_button, tone};
 
 /// How many of the latest branches are shown.
 const LATEST: usize = 6;
@@ -141,11 +141,7 @@ fn row(props: &StateProps, branch: &Branch) -> Html {
     let word = verdict.as_ref().map_or(strings::NOT_SEEN, |v| v.1.as_str());
     let act = |word: &'static str, action: Action| {
         let onclick = on_click_then(&props.to, action, || browser::keep_focus("branches-title"));
-        html! {
-            <button type="button" class="quietly" aria-label={strings::act_on(word, &name)} {onclick}>
-                { word }
-            </button>
-        }
+        named_button("quietly", strings::act_on(word, &name), onclick, word)
     };
     // The current branch keeps its button, so that opening a branch does not lose the focus.
     let open = if here {

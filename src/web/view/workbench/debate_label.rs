@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::browser::{self, pending};
 use crate::view::handlers::on_click_then;
-use crate::view::widgets::button;
+use crate::view::widgets::{button, named_button};
 
 /// Runs the attacks one per timer callback, so that the page stays responsive.
 #[hook]
@@ -111,14 +111,7 @@ fn attack(props: &StateProps, index: usize, outcome: Option<RunOutcome>) -> Html
                 <span class={if harm { "harm" } else { "quiet" }}>{ word }</span>
             </span>
             if outcome.is_some() {
-                <button
-                    type="button"
-                    class="quietly"
-                    aria-label={strings::see_attack(title)}
-                    {onclick}
-                >
-                    { strings::SHOW_ATTACK }
-                </button>
+                { named_button("quietly", strings::see_attack(title), onclick, strings::SHOW_ATTACK) }
             }
         </li>
     }

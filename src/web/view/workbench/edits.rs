@@ -16,7 +16,7 @@ use crate::view::handlers::on_click_then;
 use crate::view::homework::in_task::is_homework;
 use crate::view::live_number::{STEP, number_field};
 use crate::view::timing_chunk::{open_timing, shortest_pause_button};
-use crate::view::widgets::button;
+use crate::view::widgets::{button, named_button};
 
 /// Lists the run's faults, with controls to add, change and remove them. Fixes and the TTL have
 /// controls of their own, which would move if they also joined this list.
@@ -77,9 +77,7 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
                 title={strings::remove(edit)}
                 {onclick}
             >
-                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
-                    <path d="M2 2l8 8M10 2l-8 8" />
-                </svg>
+                { small_icon("M2 2l8 8M10 2l-8 8") }
             </button>
             if !numbers.is_empty() {
                 <div class="numbers">
@@ -93,6 +91,10 @@ fn item(state: &State, to: &Dispatcher, index: usize) -> Html {
             }
         </li>
     }
+}
+
+fn small_icon(path: &'static str) -> Html {
+    html! { <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><path d={path} /></svg> }
 }
 
 /// The id of a number's field in the list.
@@ -117,18 +119,8 @@ pub fn field(
 ) -> Html {
     let label = state.label(number);
     let button = |by: i64, name: String, path: &'static str| {
-        html! {
-            <button
-                type="button"
-                class="step"
-                aria-label={name}
-                onclick={on_click(to, Action::Drag(DragAction::Nudge(Field::Edit(number), by)))}
-            >
-                <svg viewBox="0 0 12 12" width="12" height="12" aria-hidden="true">
-                    <path d={path} />
-                </svg>
-            </button>
-        }
+        let onclick = on_click(to, Action::Drag(DragAction::Nudge(Field::Edit(number), by)));
+        named_button("step", name, onclick, small_icon(path))
     };
     html! {
         <div class="number">

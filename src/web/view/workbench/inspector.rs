@@ -12,6 +12,7 @@ use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::widgets::toggle_button;
 
 /// With more clients than this, the inspector groups them by program position. Servers then show at
 /// most this many lines.
@@ -80,9 +81,7 @@ fn node_rows(props: &StateProps, node: ProcId, crowd: bool) -> Html {
             <tr key={row}>
                 if row == 0 {
                     <th scope="rowgroup" rowspan={count.clone()}>
-                        <button type="button" aria-pressed={selected.to_string()} onclick={&choose}>
-                            { isolated(label) }
-                        </button>
+                        { toggle_button("", selected, choose.clone(), isolated(label)) }
                     </th>
                 }
                 <td>

@@ -1,12 +1,13 @@
 //! The workbench's extra playback controls: step size, rewind and going to a step.
 
-use lockscope_state::action::{PageAction, PlaybackAction};
+use lockscope_state::action::PlaybackAction;
 use lockscope_state::page::DialogKind;
 use lockscope_state::stage::StepSize;
 use lockscope_state::{Action, strings};
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
+use crate::view::dialogs::frame::opener;
 use crate::view::widgets::{Choice, button};
 
 const SIZES: [StepSize; 3] = [StepSize::Event, StepSize::Decision, StepSize::Beat];
@@ -28,14 +29,13 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
             sender.dispatch(Action::Playback(PlaybackAction::Size(size)));
         }
     };
-    let go = on_click(to, Action::Page(PageAction::Dialog(Some(DialogKind::GoToStep))));
     html! {
         <details class="panel playback-tools">
             <summary><h2>{ strings::PLAYBACK }</h2></summary>
             <Choice label={strings::STEP_BY} class="setting" {options} value={value.to_owned()} {on_choice} />
             <p class="event-number">{ position }</p>
             <p class="acts">
-                <button type="button" class="plain" aria-haspopup="dialog" onclick={go}>{ strings::GO_TO_STEP }</button>
+                { opener(to, DialogKind::GoToStep, strings::GO_TO_STEP) }
                 { button("plain", on_click(to, Action::Playback(PlaybackAction::Start)), strings::REWIND) }
             </p>
         </details>

@@ -15,7 +15,7 @@ use crate::browser;
 use crate::browser::dispatch::{Dispatcher, StateProps, on_click};
 use crate::view::stage::perspective::perspective_button;
 use crate::view::stage::selection::on_select;
-use crate::view::widgets::{Choice, button};
+use crate::view::widgets::{Choice, button, toggle_button};
 
 /// With more clients than this, a dropdown replaces the buttons above the program.
 const BUTTONS: usize = 4;
@@ -102,14 +102,9 @@ fn whose(clients: &[&(ProcId, String, NodeKind)], now: ProcId, to: &Dispatcher) 
             />
         };
     }
-    let buttons = clients.iter().map(|(node, name, _)| {
-        let pressed = (*node == now).to_string();
-        html! {
-            <button type="button" aria-pressed={pressed} onclick={choose(*node)}>
-                { isolated(name) }
-            </button>
-        }
-    });
+    let buttons = clients
+        .iter()
+        .map(|(node, name, _)| toggle_button("", *node == now, choose(*node), isolated(name)));
     html! {
         <div class="segments small" role="group" aria-label={strings::PROGRAM}>{ for buttons }</div>
     }

@@ -26,7 +26,7 @@ use crate::browser::svg_nodes::node;
 use crate::view::dialogs::adversary::break_button;
 use crate::view::dialogs::frame::opener;
 use crate::view::translation::translatable;
-use crate::view::widgets::{icon, toggle};
+use crate::view::widgets::{icon, named_button, toggle};
 
 const UP: &str = "M5 12.5l5-5 5 5";
 const CROSS: &str = "M5.5 5.5l9 9M14.5 5.5l-9 9";
@@ -125,11 +125,7 @@ fn close_button(page: &StateProps) -> Html {
         browser::focus_soon("main");
         event
     });
-    html! {
-        <button type="button" class="square" aria-label={strings::frame::HIDE_TOOLS} {onclick}>
-            { icon(CROSS) }
-        </button>
-    }
+    named_button("square", strings::frame::HIDE_TOOLS.into(), onclick, icon(CROSS))
 }
 
 /// What the marks mean in the diagram of all messages.
