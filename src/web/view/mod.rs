@@ -31,6 +31,7 @@ mod race_page;
 mod race_track;
 mod sandbox;
 mod saved_work_chunk;
+mod seconds_field;
 mod shortcuts;
 mod stage;
 mod storage_warning;

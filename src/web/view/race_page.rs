@@ -17,7 +17,7 @@ use super::course_frame::course_frame;
 use super::handlers::on_copy;
 use super::race_track::{RacePhase, RaceTrack};
 use super::translation::translatable;
-use super::widgets::{button, toggle_button};
+use super::widgets::{button, toggle_button, use_field_text};
 use crate::browser::dispatch::Shared;
 use crate::browser::site::url_of;
 use crate::browser::svg_nodes::node;
@@ -34,7 +34,7 @@ pub struct RacePageProps {
 #[component]
 pub fn RacePage(props: &RacePageProps) -> Html {
     let (open, sheet) = (&props.open, props.open.sheet());
-    let (faults, notice, field) = (use_state(|| open.faults()), use_state(|| ""), use_node_ref());
+    let (faults, notice) = (use_state(|| open.faults()), use_state(|| ""));
     let raced = use_memo((*faults).clone(), |faults| {
         let standings = Standings::of(&open.lesson, &open.race, faults);
         let lanes = standings.entries.iter().map(|entry| RaceLane::of(&open.race, entry));
@@ -45,7 +45,8 @@ pub fn RacePage(props: &RacePageProps) -> Html {
     let is_linked = open.place.edits.is_some();
     let phase = use_state_eq(|| if is_linked { RacePhase::Over } else { RacePhase::Betting });
     use_finish(open, *phase);
-    use_page(open, &faults, &field);
+    use_page(open);
+    let field = use_field_text(faults.join("\n"));
     let (chosen, told, opened) = (faults.setter(), notice.setter(), open.clone());
     let set_phase = phase.setter();
     let choose = Callback::from(move |faults: Vec<String>| {
@@ -127,19 +128,13 @@ fn use_finish(open: &OpenRace, phase: RacePhase) {
     use_effect_with(finished, |finished| finished.iter().for_each(|id| _ = browser::mark_done(id)));
 }
 
-/// Sets the title and the focus, and keeps the chosen faults in the field.
+/// Sets the title and the focus.
 #[hook]
-fn use_page(open: &OpenRace, faults: &[String], field: &NodeRef) {
+fn use_page(open: &OpenRace) {
     use_effect_with(strings::page_title(&open.lesson.title), |title| {
         browser::set_title(title);
         browser::offer_focus("race");
         browser::forget_address
-    });
-    let field = field.clone();
-    use_effect_with(faults.join("\n"), move |text| {
-        if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-            field.set_value(text);
-        }
     });
 }
 

@@ -141,7 +141,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
     })
 }
 
-/// The reference for a field that only a new `text` overwrites.
+/// The reference for an input or a textarea that only a new `text` overwrites.
 ///
 /// Yew restores `value` on every render, which erases what the learner is still typing. A field that
 /// needs only a first text uses `~defaultValue` instead.

@@ -17,4 +17,4 @@ mod words;
 pub(super) use code_text::with_code;
 pub(super) use program_editor::ProgramEditor;
 pub(super) use variables::variables;
-pub(super) use versions::{earlier_versions, storage_note};
+pub(super) use versions::{earlier_versions, replacing, storage_note};

@@ -5,7 +5,7 @@ use lockscope_state::strings;
 use yew::prelude::*;
 
 use crate::browser::versioned_draft::VersionedDraft;
-use crate::browser::{date_and_time, drafts, storage};
+use crate::browser::{date_and_time, drafts, keep_focus, storage};
 use crate::view::widgets::named_button;
 
 /// For above an editor, where a long program cannot push it out of sight.
@@ -21,8 +21,9 @@ pub fn storage_note() -> Html {
 pub fn earlier_versions(
     draft: &VersionedDraft,
     code: fn(&[String]) -> Vec<String>,
-    on_restore: &Callback<Vec<String>>,
+    redraw: &UseForceUpdateHandle,
 ) -> Html {
+    let on_restore = &replacing(draft, redraw);
     let (texts, versions) = (draft.texts(), draft.versions());
     let earlier = Vec::from_iter(versions.all().iter().filter(|one| one.texts != texts));
     let last_pass = versions.candidates().into_iter().find(|one| one.status == Status::Passed);
@@ -42,6 +43,17 @@ pub fn earlier_versions(
             }
         </div>
     }
+}
+
+/// A callback that puts other texts into the editors.
+pub fn replacing(draft: &VersionedDraft, redraw: &UseForceUpdateHandle) -> Callback<Vec<String>> {
+    let (draft, redraw) = (draft.clone(), redraw.clone());
+    Callback::from(move |texts: Vec<String>| {
+        draft.replace(&texts);
+        redraw.force_update();
+        // The change may remove its own button.
+        keep_focus("main");
+    })
 }
 
 fn entry(version: &Version, programs: Vec<String>, on_restore: &Callback<Vec<String>>) -> Html {

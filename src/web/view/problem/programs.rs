@@ -14,7 +14,7 @@ use crate::browser;
 use crate::browser::dispatch::Shared;
 use crate::browser::drafts::use_drafts;
 use crate::browser::versioned_draft::VersionedDraft;
-use crate::view::editor::{ProgramEditor, earlier_versions, storage_note};
+use crate::view::editor::{ProgramEditor, earlier_versions, replacing, storage_note};
 use crate::view::widgets::button;
 
 /// All lists but `mistakes` and `words` have one entry for each role.
@@ -80,7 +80,7 @@ impl Programs {
             <>
                 { storage_note() }
                 { for (0..self.texts.len()).map(editor) }
-                { earlier_versions(&self.kept, <[String]>::to_vec, &self.replacing()) }
+                { earlier_versions(&self.kept, <[String]>::to_vec, &self.redraw) }
             </>
         }
     }
@@ -108,16 +108,6 @@ impl Programs {
         })
     }
 
-    fn replacing(&self) -> Callback<Vec<String>> {
-        let (kept, redraw) = (self.kept.clone(), self.redraw.clone());
-        Callback::from(move |texts: Vec<String>| {
-            kept.replace(&texts);
-            redraw.force_update();
-            // The change may remove its own button.
-            browser::keep_focus("main");
-        })
-    }
-
     /// Sets the typed text aside for the first one, or brings it back.
     fn start_again(&self, role: usize) -> Html {
         let (first, versions) = (&self.kept.first[role], self.kept.versions());
@@ -130,7 +120,7 @@ impl Programs {
         };
         let mut texts = self.texts.clone();
         texts[role].clone_from(next);
-        let onclick = self.replacing().reform(move |_| texts.clone());
+        let onclick = replacing(&self.kept, &self.redraw).reform(move |_| texts.clone());
         button("quietly", onclick, words)
     }
 }

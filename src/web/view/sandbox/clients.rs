@@ -5,8 +5,8 @@ use lockscope_state::strings;
 use yew::prelude::*;
 
 use super::draft::Draft;
-use super::seconds_field::SecondsField;
 use crate::view::editor::with_code;
+use crate::view::seconds_field::SecondsField;
 use crate::view::widgets::{button, toggle};
 
 /// All clients, and the buttons that add and remove one.

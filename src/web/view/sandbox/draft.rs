@@ -109,12 +109,6 @@ impl Draft {
 
     /// The setups that another tab or visit has typed over.
     pub fn versions(&self) -> Html {
-        let draft = self.clone();
-        let on_restore = Callback::from(move |texts: Vec<String>| {
-            draft.kept.replace(&texts);
-            draft.redraw.force_update();
-            keep_focus("main");
-        });
         let programs = |texts: &[String]| {
             let setup = ProgramSetup::parse(&texts.concat());
             setup
@@ -123,7 +117,7 @@ impl Draft {
                 .filter_map(|client| client.program.clone())
                 .collect()
         };
-        earlier_versions(&self.kept, programs, &on_restore)
+        earlier_versions(&self.kept, programs, &self.redraw)
     }
 
     /// A callback that changes a text, and leaves the run as it is.

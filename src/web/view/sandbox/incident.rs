@@ -10,10 +10,10 @@ use lockscope_state::action::EditAction;
 use lockscope_state::{Action, State, strings};
 use yew::prelude::*;
 
-use super::seconds_field::SecondsField;
 use crate::browser::dispatch::StateProps;
 use crate::view::dialogs::frame::{Dialog, close};
 use crate::view::handlers::setting;
+use crate::view::seconds_field::SecondsField;
 use crate::view::widgets::{Choice, toggle};
 
 thread_local! {

@@ -5,5 +5,4 @@ mod draft;
 pub(super) mod incident;
 pub(super) mod panel;
 mod saving;
-mod seconds_field;
 mod texts;

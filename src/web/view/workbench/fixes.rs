@@ -1,17 +1,16 @@
 //! The lesson's defences as switches, and the TTL of the lock.
 
 use lockscope_core::run::{Edit, parse_edit};
+use lockscope_core::sim::Micros;
 use lockscope_lesson::Defence;
 use lockscope_state::action::{Against, EditAction, SearchAction};
-use lockscope_state::current_run::number_field::{in_seconds, seconds};
 use lockscope_state::{Action, State, strings};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser::dispatch::{StateProps, on_click};
-use crate::view::dialogs::frame::select_on_focus;
+use crate::view::seconds_field::SecondsField;
 use crate::view::translation::translatable;
-use crate::view::widgets::{toggle, use_field_text};
+use crate::view::widgets::toggle;
 
 pub fn fixes(StateProps { state, to }: &StateProps) -> Html {
     let defences = state.defences();
@@ -95,31 +94,12 @@ pub fn switches(StateProps { state, to }: &StateProps) -> Html {
 
 #[component]
 fn Ttl(props: &StateProps) -> Html {
-    let ttl = props.state.ttl();
-    let input = use_field_text(ttl.map(|(_, ttl)| in_seconds(ttl)).unwrap_or_default());
-    let Some((key, _)) = ttl else { return html! {} };
-    let (to, field) = (props.to.clone(), input.clone());
-    let onchange = Callback::from(move |_: Event| {
-        let valid = field.cast::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
-        if let Some(ttl) = valid.and_then(|field| seconds(&field.value())) {
-            to.dispatch(Action::Edit(EditAction::Ttl(ttl)));
-        }
-    });
+    let Some((key, value)) = props.state.ttl() else { return html! {} };
+    let on_change = props.to.0.reform(|ttl| Action::Edit(EditAction::Ttl(ttl)));
     translatable(html! {
         <label class="ttl">
             { strings::in_seconds(strings::ttl_name(key)) }
-            <input
-                type="number"
-                id="ttl"
-                ref={input}
-                required=true
-                min="0.001"
-                max="600"
-                step="any"
-                inputmode="decimal"
-                onfocus={select_on_focus()}
-                {onchange}
-            />
+            <SecondsField id="ttl" least="0.001" most={Micros::from_secs(600)} step="any" {value} {on_change} />
         </label>
     })
 }

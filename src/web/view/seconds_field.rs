@@ -1,4 +1,4 @@
-//! A field for a time in seconds, within the sandbox's limit.
+//! A field for a time in seconds.
 
 use lockscope_core::sim::Micros;
 use lockscope_lesson::sandbox::LONGEST_STEP;
@@ -12,7 +12,13 @@ use crate::view::widgets::use_field_text;
 
 #[derive(Properties, PartialEq)]
 pub struct SecondsProps {
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
     pub least: &'static str,
+    #[prop_or(LONGEST_STEP)]
+    pub most: Micros,
+    #[prop_or("0.001")]
+    pub step: &'static str,
     pub value: Micros,
     pub on_change: Callback<Micros>,
 }
@@ -32,10 +38,11 @@ pub fn SecondsField(props: &SecondsProps) -> Html {
     translatable(html! {
         <input
             type="number"
+            id={props.id.clone()}
             required=true
             min={props.least}
-            max={in_seconds(LONGEST_STEP)}
-            step="0.001"
+            max={in_seconds(props.most)}
+            step={props.step}
             inputmode="decimal"
             ref={field}
             onfocus={select_on_focus()}
