@@ -34,10 +34,6 @@ impl SearchProgress {
         progress
     }
 
-    pub fn is_running(&self) -> bool {
-        worker_pool::is_running(self)
-    }
-
     pub fn spent_ms(&self) -> u64 {
         now().saturating_sub(self.begun)
     }

@@ -298,8 +298,8 @@ impl Animation {
         }
     }
 
-    /// Ends the drag. Returns whether the target moved.
-    pub fn release(&self) -> bool {
+    /// Ends the drag.
+    pub fn release(&self) {
         let mut inner = self.inner.borrow_mut();
         let due = inner.pull.is_some_and(|p| p.due);
         let last = if due { self.pulled(&mut inner) } else { [None, None] };
@@ -311,7 +311,6 @@ impl Animation {
         if moved {
             self.to.dispatch(Action::Drag(DragAction::LetGo));
         }
-        moved
     }
 
     /// Whether the last press was a drag. Reading resets the flag.
@@ -320,11 +319,12 @@ impl Animation {
     }
 
     /// Abandons the current drag.
-    pub fn forget(&self) {
+    pub fn cancel(&self) {
         let held = self.inner.borrow_mut().pull.take().is_some();
         self.nodes.viewport.held.set(false);
         // Ignore the click that ends a cancelled drag.
         self.moved.set(held || self.moved.get());
+        self.to.dispatch(Action::Drag(DragAction::Cancel));
     }
 
     /// The playhead's drag handle.

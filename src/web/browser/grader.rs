@@ -10,6 +10,7 @@ use lockscope_state::problem::page_id;
 use super::adversary_workers::SearchProgress;
 use super::device::now;
 use super::worker_news::News;
+use super::worker_pool::Workload;
 use super::{lessons, pending, site};
 
 /// Exercises run in the page itself, which must draw and take presses between them.

@@ -34,10 +34,6 @@ impl SweepProgress {
         })
     }
 
-    pub fn is_running(&self) -> bool {
-        worker_pool::is_running(self)
-    }
-
     /// Measures the points that are still missing.
     pub fn start(self: &Rc<Self>) {
         let points = self.results.borrow().points.clone();

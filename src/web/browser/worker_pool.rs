@@ -21,6 +21,10 @@ pub trait Workload {
     fn take(&self, reply: Option<String>);
     /// Releases the pool, and keeps the results so far.
     fn stop(&self);
+
+    fn is_running(&self) -> bool {
+        running().is_some_and(|running| std::ptr::addr_eq(Rc::as_ptr(&running), self))
+    }
 }
 
 struct Member {
@@ -58,10 +62,6 @@ pub fn start(workload: &Rc<dyn Workload>) {
     MEMBERS.with_borrow_mut(|members| members.iter_mut().for_each(|one| one.outdated = one.jobs));
     RUNNING.set(Some(Rc::downgrade(workload)));
     if prepare() { feed() } else { workload.take(None) }
-}
-
-pub fn is_running(workload: &dyn Workload) -> bool {
-    running().is_some_and(|running| std::ptr::addr_eq(Rc::as_ptr(&running), workload))
 }
 
 /// Frees the pool. Only ending a worker interrupts its job.

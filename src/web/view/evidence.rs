@@ -42,7 +42,5 @@ fn badge(ground: &RuleRef) -> Html {
 
 /// Renders only the badges, for tight spaces.
 pub fn badges(run: &Run, event: EventId) -> Html {
-    let mut kinds: Vec<RuleRef> = rules_behind(run, event);
-    kinds.truncate(2);
-    html! { <span class="badges">{ for kinds.iter().map(badge) }</span> }
+    html! { <span class="badges">{ for rules_behind(run, event).iter().take(2).map(badge) }</span> }
 }

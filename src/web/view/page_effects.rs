@@ -30,7 +30,11 @@ pub fn use_address(state: &Shared<State>) {
         at_rest.is_none_or(|state| state.links_to_another_run() || Route::of(state) != *opening)
     });
     use_effect_with(at_rest.filter(|_| opening.is_none()).cloned(), |state| {
-        state.iter().for_each(write_address);
+        // The page is drawn first. The link may need a simulation of its own, which would double the
+        // time of a press.
+        if let Some(state) = state.clone() {
+            browser::replace_route_later(move || Route::of(&state));
+        }
     });
     // A fault that the learner adds may start a long playback. A reload during it must not undo that.
     let (playing, last) = (state.clone(), use_mut_ref(|| state.edits().to_vec()));
@@ -46,13 +50,6 @@ pub fn use_address(state: &Shared<State>) {
         browser::set_title(title);
         browser::forget_address
     });
-}
-
-/// The page is drawn first. The link may need a simulation of its own, which would double the time
-/// of a press.
-fn write_address(state: &Shared<State>) {
-    let state = state.clone();
-    browser::replace_route_later(move || Route::of(&state));
 }
 
 /// Puts the focus where the next key belongs: on a question, or else on the main button.

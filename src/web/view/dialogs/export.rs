@@ -56,8 +56,8 @@ pub fn ExportDialog(props: &ExportProps) -> Html {
             { class_links(state) }
             <h3>{ strings::WHOLE_RUN }</h3>
             { save(strings::SAVE_SVG, "svg", "image/svg+xml", picture) }
-            { save(strings::SAVE_MARKDOWN, "md", "text/markdown", markdown) }
-            { save(strings::SAVE_JSON, "json", "application/json", json) }
+            { save(strings::SAVE_MARKDOWN, "md", "text/markdown", |state| narrate::markdown(&state.show().run)) }
+            { save(strings::SAVE_JSON, "json", "application/json", |state| narrate::json(&state.show().run).to_string()) }
             { button("quietly", copy(mermaid), strings::COPY_MERMAID) }
         </>
     };
@@ -105,14 +105,6 @@ fn mermaid(state: &State) -> (String, &'static str) {
     let text = narrate::mermaid(&state.show().run);
     let fits = narrate::fits_mermaid(&text);
     (text, if fits { strings::COPIED } else { narrate::TOO_LONG_FOR_MERMAID })
-}
-
-fn markdown(state: &State) -> String {
-    narrate::markdown(&state.show().run)
-}
-
-fn json(state: &State) -> String {
-    narrate::json(&state.show().run).to_string()
 }
 
 /// The full picture in the page's colours. The story's picture leaves messages out.

@@ -496,15 +496,11 @@ fn sides(
     let (state, me) = (&menu.then, menu.me);
     let with = |node: &ProcId| side.contains(node);
     let boxes = others.iter().map(|(node, label, _)| {
-        let (setter, node, now) = (side.setter(), *node, side.to_vec());
-        let onchange = Callback::from(move |_: Event| {
-            let mut next = now.clone();
-            match next.iter().position(|n| *n == node) {
-                Some(place) => drop(next.remove(place)),
-                None => next.push(node),
-            }
-            setter.set(next);
-        });
+        let (side, node) = (side.clone(), *node);
+        let onchange = move |_| {
+            let rest = side.iter().copied().filter(|other| *other != node);
+            side.set(rest.chain((!side.contains(&node)).then_some(node)).collect());
+        };
         html! {
             <label class="choice">
                 <input type="checkbox" checked={with(&node)} {onchange} />

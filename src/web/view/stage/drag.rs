@@ -128,21 +128,14 @@ fn on_key(
 ) -> Callback<KeyboardEvent> {
     let (to, animation) = (to.clone(), animation.clone());
     Callback::from(move |event: KeyboardEvent| {
-        let action = match (event.key().as_str(), step(&event)) {
-            ("ArrowDown" | "ArrowRight", step) => {
-                Action::Drag(DragAction::Nudge(Field::Edit(number), step))
-            }
-            ("ArrowUp" | "ArrowLeft", step) => {
-                Action::Drag(DragAction::Nudge(Field::Edit(number), -step))
-            }
-            ("Escape", _) => {
-                animation.forget();
-                Action::Drag(DragAction::Cancel)
-            }
+        let nudge = |by| to.dispatch(Action::Drag(DragAction::Nudge(Field::Edit(number), by)));
+        match event.key().as_str() {
+            "ArrowDown" | "ArrowRight" => nudge(step(&event)),
+            "ArrowUp" | "ArrowLeft" => nudge(-step(&event)),
+            "Escape" => animation.cancel(),
             _ => return,
-        };
+        }
         event.prevent_default();
-        to.dispatch(action);
     })
 }
 
@@ -160,14 +153,9 @@ fn drag_handle(
     let ends = number.span == EditNumber::Length;
     let [onpointerdown, onpointermove, onlostpointercapture] =
         dragging(animation, DragTarget::Edge(number), point.y);
-    let onpointercancel = {
-        // The system cancelled the pointer, so abort the drag instead of committing it.
-        let (to, animation) = (to.clone(), animation.clone());
-        Callback::from(move |_: PointerEvent| {
-            animation.forget();
-            to.dispatch(Action::Drag(DragAction::Cancel));
-        })
-    };
+    // The system cancelled the pointer, so abort the drag instead of committing it.
+    let cancelled = animation.clone();
+    let onpointercancel = move |_| cancelled.cancel();
     let onclick = opens_field(number, animation, open);
     let onkeydown = on_key(number, to, animation);
     let value = state.show().number(number).unwrap_or_default();
@@ -237,5 +225,5 @@ fn dragging(
     };
     let is_edge = matches!(target, DragTarget::Edge(_));
     let pull = move |event: PointerEvent| over.pull(event.client_y(), is_edge && event.shift_key());
-    [take_hold.into(), pull.into(), Callback::from(move |_| _ = up.release())]
+    [take_hold.into(), pull.into(), Callback::from(move |_| up.release())]
 }

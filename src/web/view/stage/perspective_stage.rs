@@ -26,7 +26,11 @@ pub fn PerspectiveStage(props: &StateProps) -> Html {
     });
     let count = state.seen_so_far().map_or(0, <[_]>::len);
     let follows = scroll.clone();
-    use_effect_with((count, width), move |_| to_the_end(&follows));
+    use_effect_with((count, width), move |_| {
+        if let Some(scroll) = follows.cast::<HtmlElement>() {
+            scroll.set_scroll_top(scroll.scroll_height());
+        }
+    });
     let step = state.show().step(state.head());
     html! {
         <div class="stage" data-step={step.to_string()}>
@@ -45,11 +49,5 @@ pub fn PerspectiveStage(props: &StateProps) -> Html {
             { corner(to) }
             { chosen(props) }
         </div>
-    }
-}
-
-fn to_the_end(scroll: &NodeRef) {
-    if let Some(scroll) = scroll.cast::<HtmlElement>() {
-        scroll.set_scroll_top(scroll.scroll_height());
     }
 }

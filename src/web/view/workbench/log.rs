@@ -201,16 +201,12 @@ fn groups<'a>(entries: &'a [u32], phases: &'a [narrate::Phase]) -> Vec<(u32, &'a
 }
 
 fn filters(state: &State, now: Filter, setter: UseStateSetter<Filter>) -> Html {
-    let nodes = state.nodes();
-    let mut all = vec![Filter::All, Filter::Decisions];
-    let mut options = vec![strings::ALL.to_string(), strings::DECISIONS.to_string()];
-    for (node, label, _) in nodes {
-        all.push(Filter::Node(node));
-        options.push(label);
-    }
+    let general =
+        [(Filter::All, strings::ALL.into()), (Filter::Decisions, strings::DECISIONS.into())];
+    let nodes = state.nodes().into_iter().map(|(node, label, _)| (Filter::Node(node), label));
+    let (all, labels): (Vec<Filter>, Vec<String>) = general.into_iter().chain(nodes).unzip();
     let value = all.iter().position(|f| *f == now).unwrap_or(0).to_string();
-    let options: Vec<_> =
-        options.into_iter().enumerate().map(|(i, o)| (i.to_string(), o)).collect();
+    let options = Vec::from_iter(labels.into_iter().enumerate().map(|(i, o)| (i.to_string(), o)));
     let on_choice = Callback::from(move |word: String| {
         if let Some(filter) = word.parse::<usize>().ok().and_then(|i| all.get(i)) {
             setter.set(*filter);
