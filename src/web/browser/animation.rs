@@ -390,10 +390,8 @@ impl Animation {
         // Round during playback, because the last digits would only flicker.
         let grain = if inner.state.playback().playing { 10_000 } else { 1 };
         let moment = narrate::moment(Micros(inner.progress.at as u64 / grain * grain));
-        for node in [&self.nodes.label, &self.nodes.clock] {
-            if let Some(node) = node.cast::<Element>() {
-                write_text(&node, &moment);
-            }
+        for node in [&self.nodes.label, &self.nodes.clock].into_iter().filter_map(NodeRef::cast) {
+            write_text(&node, &moment);
         }
         self.draw_timeline(&inner.state, Micros(inner.progress.at as u64));
         if let Some(haste) = self.nodes.haste.cast::<Element>() {

@@ -71,9 +71,7 @@ pub fn select(id: &str) -> bool {
 
 /// Focuses a field and selects its text after the pending render.
 pub fn select_soon(id: String) {
-    after_render(move || {
-        select(&id);
-    });
+    after_render(move || _ = select(&id));
 }
 
 /// Selects a field's text after the pending render and before the next key. The render may replace

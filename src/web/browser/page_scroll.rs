@@ -11,10 +11,7 @@ use super::pending;
 
 /// Scrolls the element with this id into view after the pending render.
 pub fn reveal(id: &'static str) {
-    pending::after("scroll", 0, move || {
-        scroll_to_nearest(id);
-    })
-    .forget();
+    pending::after("scroll", 0, move || _ = scroll_to_nearest(id)).forget();
 }
 
 /// Scrolls the current program line to the middle of its container, after the pending render.

@@ -99,10 +99,9 @@ fn use_presses(on_act: &Callback<Act>) -> (Callback<MouseEvent>, Callback<Pointe
         // *Wake* has turned into *Pause* before the second click of a double click.
         let takes_back =
             |act: &Act| event.detail() == 2 && matches!(act, Act::Pause(_) | Act::Wake(_));
-        act_of(&event)
-            .filter(|act| is_new && !takes_back(act))
-            .into_iter()
-            .for_each(|act| on_act.emit(act));
+        if let Some(act) = act_of(&event).filter(|act| is_new && !takes_back(act)) {
+            on_act.emit(act);
+        }
     });
     let onpointerdown = use_callback(on_act.clone(), move |event: PointerEvent, on_act| {
         let hold = act_of(&event).filter(|act| matches!(act, Act::Hold(_)) && event.button() == 0);

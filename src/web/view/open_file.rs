@@ -6,11 +6,12 @@ use lockscope_lesson::Lesson;
 use lockscope_narrate::isolated;
 use lockscope_state::current_run::own_file::{OwnFile, is_saved_work};
 use lockscope_state::strings;
-use web_sys::{File, HtmlInputElement};
+use web_sys::File;
 use yew::prelude::*;
 
 use super::translation::translatable;
 use crate::browser::dispatch::StateProps;
+use crate::browser::homework_files::chosen;
 use crate::browser::worker::Worker;
 use crate::browser::{self, own_file, pending, storage};
 
@@ -48,10 +49,7 @@ pub fn OpenFile(props: &OpenFileProps) -> Html {
     let reader = use_mut_ref(|| None::<Worker>);
     let (props, setter, reader) = (props.clone(), status.setter(), Rc::downgrade(&reader));
     let onchange = Callback::from(move |event: Event| {
-        let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
-        // The author chooses the same file again after each change.
-        field.set_value("");
+        let Some(file) = chosen(event).into_iter().next() else { return };
         let (props, setter, reader) = (props.clone(), setter.clone(), reader.clone());
         pending::spawn("file", async move {
             let started = open(&file, props, setter.clone()).await.unwrap_or_else(|why| {

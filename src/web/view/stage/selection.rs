@@ -8,7 +8,6 @@ use lockscope_narrate::isolated;
 use lockscope_state::action::{PlaybackAction, SelectAction};
 use lockscope_state::workbench::Explanation;
 use lockscope_state::{Action, State, strings};
-use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -32,8 +31,7 @@ fn act_and_keep_focus(to: &Dispatcher, action: Action) -> Callback<MouseEvent> {
 
 /// Converts a click to picture coordinates. `scale` is in per cent.
 pub fn place(event: &MouseEvent, scale: i32, top: i32) -> Option<Point> {
-    let target = event.target()?.dyn_into::<Element>().ok()?;
-    let picture = target.closest("svg.picture").ok()??;
+    let picture = event.target_dyn_into::<Element>()?.closest("svg.picture").ok()??;
     let area = picture.get_bounding_client_rect();
     let (x, y) = (event.client_x() - area.left() as i32, event.client_y() - area.top() as i32);
     let scale = scale.max(1);

@@ -277,14 +277,13 @@ fn perspective_log(state: &State, to: &Dispatcher) -> Html {
             </li>
         }
     });
-    let none = told.is_empty();
     html! {
         <section class="panel log" aria-labelledby="log-title">
             <div class="panel-head">
                 <h2 id="log-title">{ strings::HAPPENED }</h2>
             </div>
             <section class="log-scroll" id="log" tabindex="0" aria-label={strings::EVENTS}>
-                if none {
+                if told.is_empty() {
                     <p class="quiet">{ strings::PERSPECTIVE_ASLEEP }</p>
                 }
                 <div class="entries">

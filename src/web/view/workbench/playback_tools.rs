@@ -24,8 +24,7 @@ pub fn playback_tools(StateProps { state, to }: &StateProps) -> Html {
         sizes().find(|(size, _)| *size == state.playback().size).map_or("", |(_, word)| word);
     let sender = to.clone();
     let on_choice = move |chosen: String| {
-        let mut sizes = SIZES.into_iter().zip(strings::STEP_SIZES);
-        if let Some((size, _)) = sizes.find(|(_, word)| *word == chosen) {
+        if let Some((size, _)) = sizes().find(|(_, word)| *word == chosen) {
             sender.dispatch(Action::Playback(PlaybackAction::Size(size)));
         }
     };
