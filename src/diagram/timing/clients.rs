@@ -5,9 +5,9 @@ use lockscope_narrate as narrate;
 use lockscope_narrate::facts::AccessKind;
 
 use super::coordinates::{Permille, Span};
-use super::drawing::{Drawing, Extent, Layer, Wording, disc, line, path};
+use super::drawing::{Drawing, Extent, Layer, disc, line, path};
 use super::facts::{Belief, Incident, IncidentKind, Stop, StopKind};
-use super::labels::{Spot, Topic};
+use super::labels::{Spot, Topic, Wording};
 use super::lanes::{ROW, Strip};
 use crate::paint::html::tag;
 

@@ -9,11 +9,11 @@ use lockscope_narrate as narrate;
 
 use super::coordinates::{Permille, Span, TimeAxis};
 use super::facts::Facts;
-use super::labels::{Label, LabelId, Obstacle, Spot, Topic, Wanted};
+use super::labels::{Label, LabelId, Obstacle, Spot, Topic, Wanted, Wording};
 use super::lanes::{Lanes, ROW, Strip};
 use super::story_facts::Look;
 use crate::hue::client_hue;
-use crate::paint::primitives::Element;
+use crate::paint::primitives::{Dash, Element};
 
 /// The limit on labels per topic and node. Labels inside bars are exempt.
 const MOST_LABELS: usize = 24;
@@ -29,14 +29,6 @@ pub(super) enum Layer {
     Bars,
     Arrows,
     Symbols,
-}
-
-/// The look of a vertical line.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Stroke {
-    Solid,
-    Dashed,
-    Dotted,
 }
 
 /// A box whose left and right are positions on the time axis, and whose top and bottom are pixels.
@@ -142,17 +134,17 @@ impl Drawing<'_> {
         x: Permille,
         [top, bottom]: [i32; 2],
         class: &str,
-        stroke: Stroke,
+        dash: Dash,
     ) -> Element {
-        if stroke != Stroke::Dotted {
-            let is_solid = stroke == Stroke::Solid;
+        if dash != Dash::Dotted {
+            let is_solid = dash == Dash::Solid;
             self.wanted.obstacles.push(Obstacle::Line { x, top, bottom, is_solid });
         }
         let line = line([x, x], [top, bottom], class);
-        match stroke {
-            Stroke::Solid => line.with("stroke-width", 2),
-            Stroke::Dashed => line.with("stroke-width", 1.25).with("stroke-dasharray", "3 3"),
-            Stroke::Dotted => line.with("stroke-dasharray", "2 3"),
+        match dash {
+            Dash::Solid => line.with("stroke-width", 2),
+            Dash::Dashed => line.with("stroke-width", 1.25).with("stroke-dasharray", "3 3"),
+            Dash::Dotted => line.with("stroke-dasharray", "2 3"),
         }
     }
 
@@ -166,19 +158,9 @@ impl Drawing<'_> {
         if self.is_card && !is_on_a_card || number >= MOST_LABELS && topic != Topic::InBar {
             return;
         }
-        let Wording { texts, class, client, is_bold, room, stem } = wording;
         let id = LabelId { topic, number, node };
-        self.wanted.labels.push(Label {
-            id,
-            x,
-            texts,
-            spots: spots.into(),
-            room,
-            stem,
-            class,
-            hue: client.map(|client| client_hue(self.run, client)),
-            is_bold,
-        });
+        let hue = wording.client.map(|client| self.hue(client));
+        self.wanted.labels.push(Label { id, x, wording, spots: spots.into(), hue });
     }
 
     /// Whether a bar is still growing, and is too short for a label.
@@ -221,16 +203,6 @@ impl Drawing<'_> {
         let spot = Spot::centred((extent.top + extent.bottom) / 2);
         self.label((Topic::InBar, node), extent.centre(), wording.within(extent), &[spot]);
     }
-}
-
-/// The alternative texts of a label, longest first, and their style.
-pub(super) struct Wording {
-    texts: Vec<String>,
-    class: &'static str,
-    client: Option<ProcId>,
-    is_bold: bool,
-    room: Option<Permille>,
-    stem: Option<i32>,
 }
 
 impl Wording {

@@ -137,24 +137,31 @@ impl Spot {
     }
 }
 
-/// A label that still needs a place.
+/// The alternative texts of a label, and their style.
 #[derive(Clone, Debug)]
-pub(super) struct Label {
-    pub id: LabelId,
-    pub x: Permille,
-    /// The wordings, longest first.
+pub(super) struct Wording {
+    /// The longest comes first.
     pub texts: Vec<String>,
-    /// The possible places, best first.
-    pub spots: Vec<Spot>,
+    pub class: &'static str,
+    pub client: Option<ProcId>,
+    pub is_bold: bool,
     /// The width of the bar that the label must fit into or along, if there is one.
     pub room: Option<Permille>,
     /// The lower end of a line that leads from the label to its symbol. A label that is left out
     /// takes its line along, so no line can seem to belong to a neighbour's label.
     pub stem: Option<i32>,
-    pub class: &'static str,
+}
+
+/// A label that still needs a place.
+#[derive(Clone, Debug)]
+pub(super) struct Label {
+    pub id: LabelId,
+    pub x: Permille,
+    pub wording: Wording,
+    /// The possible places, best first.
+    pub spots: Vec<Spot>,
     /// The class of the client whose colour the label has.
     pub hue: Option<&'static str>,
-    pub is_bold: bool,
 }
 
 /// A label's place and wording in one frame.
@@ -210,7 +217,7 @@ pub(super) fn place(
         for &Use { frame, index, label, .. } in uses {
             if let Some((placed, area)) = spaces[frame].fit(label, choice) {
                 spaces[frame].taken.block(area);
-                if let Some(foot) = label.stem {
+                if let Some(foot) = label.wording.stem {
                     let [top, foot] =
                         [placed.spot.stem_top(), foot].map(|y| Point { x: set.pixels(label.x), y });
                     spaces[frame].taken.draw(top, foot);
@@ -246,7 +253,7 @@ struct Choice {
 fn best_choice(uses: &[Use], spaces: &[Space]) -> Choice {
     let most = |count: fn(&Label) -> usize| uses.iter().map(|one| count(one.label)).max();
     let spots = most(|label| label.spots.len()).unwrap_or(0);
-    let texts = most(|label| label.texts.len()).unwrap_or(0);
+    let texts = most(|label| label.wording.texts.len()).unwrap_or(0);
     if uses[0].label.id.topic == Topic::InBar {
         return Choice::default();
     }
@@ -301,17 +308,18 @@ impl Space {
 
     /// The longest wording that fits at the chosen spot, with the area that it needs.
     fn fit(&self, label: &Label, choice: Choice) -> Option<(Placed, Area)> {
+        let Wording { texts, is_bold, room, .. } = &label.wording;
         let spot = *label.spots.get(choice.spot)?;
         // A stem must not cross a label in a lower row.
         let rows_bottom = label.spots.iter().map(|spot| spot.y).max()? + ROW / 2;
         let stem = Area::sized(self.set.pixels(label.x), spot.y, 1, rows_bottom - spot.y);
-        if label.stem.is_some() && !self.taken.is_free(&stem) {
+        if label.wording.stem.is_some() && !self.taken.is_free(&stem) {
             return None;
         }
-        let first = choice.text.min(label.texts.len().saturating_sub(1));
-        let mut fitting = label.texts.iter().enumerate().skip(first).filter_map(|(text, words)| {
+        let first = choice.text.min(texts.len().saturating_sub(1));
+        let mut fitting = texts.iter().enumerate().skip(first).filter_map(|(text, words)| {
             let padding = if label.id.topic == Topic::Token { 2 * BADGE_PADDING } else { 0 };
-            let wide = text_width(words, self.set.size, label.is_bold) + padding;
+            let wide = text_width(words, self.set.size, *is_bold) + padding;
             let x = self.set.pixels(label.x) + spot.dx;
             let left = match spot.anchor {
                 Anchor::Start => x,
@@ -319,7 +327,7 @@ impl Space {
                 Anchor::End => x - wide,
             };
             let area = Area::sized(left - 2, spot.y - ROW / 2, wide + 4, ROW);
-            let has_room = label.room.is_none_or(|room| {
+            let has_room = room.is_none_or(|room| {
                 (wide + PADDING <= self.set.pixels(room)) != (label.id.topic == Topic::Overflow)
             });
             // A bar is an obstacle, except to its own label.

@@ -6,12 +6,13 @@ use lockscope_core::systems::System;
 use lockscope_narrate as narrate;
 
 use super::coordinates::{Hold, Lane, Permille, Span};
-use super::drawing::{Drawing, Extent, Layer, Stroke, Wording, disc, line, path};
+use super::drawing::{Drawing, Extent, Layer, disc, line, path};
 use super::facts::{Incident, IncidentKind, Stop, StopKind};
 use super::fault_facts::Marker;
-use super::labels::{Spot, Topic};
+use super::labels::{Spot, Topic, Wording};
 use super::lanes::{ROW, Strip};
 use super::story_facts::Look;
+use crate::paint::primitives::Dash;
 
 /// Simultaneous holders split a lane into at most this many thinner bars.
 const MOST_LEVELS: usize = 6;
@@ -177,7 +178,7 @@ impl Drawing<'_> {
         // The line of a deadline that was met ends at the holder's lane. Others cross all clients.
         let holder = self.lanes.client(node).filter(|_| kind == IncidentKind::WouldExpire);
         let bottom = holder.or(self.lanes.clients.last().copied()).map_or(top, Strip::middle);
-        let line = self.upright(x, [top, bottom], "s-muted", Stroke::Dotted);
+        let line = self.upright(x, [top, bottom], "s-muted", Dash::Dotted);
         self.add(Layer::Guides, line);
         let texts = [format!("{}’s {long}", self.name(node)), short.into()];
         let wording = match kind {

@@ -8,10 +8,11 @@ use lockscope_narrate as narrate;
 use lockscope_sweep::round_step;
 
 use super::coordinates::{Lane, TimeAxis};
-use super::drawing::{Drawing, Layer, Wording, disc, line, pinned};
+use super::drawing::{Drawing, Layer, disc, line, pinned};
 use super::facts::Facts;
 use super::labels::{
-    BADGE_PADDING, Label, LabelPlaces, LabelSet, Placed, Spot, Topic, Wanted, place, text_width,
+    BADGE_PADDING, Label, LabelPlaces, LabelSet, Placed, Spot, Topic, Wanted, Wording, place,
+    text_width,
 };
 use super::lanes::{Lanes, ROW, Strip};
 use crate::paint::html::{tag, text_tag};
@@ -171,7 +172,7 @@ fn without_labels(
 /// Renders a label once for each label set that has room for it. Adjacent sets with the same
 /// placement share one element.
 fn label_group<'s>(
-    label: &Label,
+    Label { id, x, wording, hue, .. }: &Label,
     places: impl Iterator<Item = (&'s LabelSet, Option<Placed>)>,
 ) -> Option<Element> {
     let places = Vec::from_iter(places.filter_map(|(set, placed)| Some((set, placed?))));
@@ -179,20 +180,20 @@ fn label_group<'s>(
     let texts = alike.map(|same| {
         let (set, Placed { spot, text }) = same[0];
         let sets = Vec::from_iter(same.iter().map(|(set, _)| set.class)).join(" ");
-        let (text, weight) = (&label.texts[text], if label.is_bold { " strong" } else { "" });
-        let class = format!("{}{weight}", label.class);
-        let behind = match label.stem {
+        let (text, weight) = (&wording.texts[text], if wording.is_bold { " strong" } else { "" });
+        let class = format!("{}{weight}", wording.class);
+        let behind = match wording.stem {
             Some(foot) => {
                 let stem = Element::new("line").with("class", "s-ink").with("stroke-width", 2);
                 stem.with("y1", spot.stem_top()).with("y2", foot)
             }
-            None if label.id.topic == Topic::Token => badge(text, spot, set.size),
+            None if id.topic == Topic::Token => badge(text, spot, set.size),
             None => return words(text, spot, set.size, &format!("{class} {sets}")),
         };
         tag("g", &sets, [behind, words(text, spot, set.size, &class)])
     });
-    let group = pinned(label.x).holding(texts);
-    let group = label.hue.into_iter().fold(group, |group, hue| group.with("class", hue));
+    let group = pinned(*x).holding(texts);
+    let group = hue.iter().fold(group, |group, hue| group.with("class", hue));
     (!places.is_empty()).then_some(group)
 }
 

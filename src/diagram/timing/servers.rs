@@ -2,8 +2,8 @@
 
 use super::clients::below;
 use super::coordinates::Lane;
-use super::drawing::{Drawing, Layer, Wording, disc, line, path, pinned};
-use super::labels::{Spot, Topic};
+use super::drawing::{Drawing, Layer, disc, line, path, pinned};
+use super::labels::{Spot, Topic, Wording};
 use super::lanes::ROW;
 use super::server_facts::{GrantInFlight, Reach};
 use crate::paint::html::tag;

@@ -6,13 +6,13 @@ use lockscope_narrate::facts::{Access, AccessKind};
 
 use super::clients::{below, rounded};
 use super::coordinates::{Hold, Lane, Permille};
-use super::drawing::{Drawing, Extent, Layer, Stroke, Wording, line, path};
+use super::drawing::{Drawing, Extent, Layer, line, path};
 use super::facts::Value;
-use super::labels::{Spot, Topic};
+use super::labels::{Spot, Topic, Wording};
 use super::lanes::{ROW, Strip};
 use super::story_facts::Look;
 use crate::paint::html::tag;
-use crate::paint::primitives::Element;
+use crate::paint::primitives::{Dash, Element};
 
 /// A write that is in flight for less than this fraction of the axis is drawn as a straight arrow.
 const SHORTEST_FLIGHT: Permille = 8;
@@ -76,11 +76,11 @@ impl Drawing<'_> {
             cell.top - if access.rejection().is_some() { 2 * REJECTION_RADIUS + 1 } else { 0 };
         let is_read = access.kind == AccessKind::Read;
         let start = if is_read { client.bottom } else { self.flight(access, client, x) };
-        let stroke = if access.kind == AccessKind::Write { Stroke::Solid } else { Stroke::Dashed };
+        let dash = if access.kind == AccessKind::Write { Dash::Solid } else { Dash::Dashed };
         let is_repeated = self.is_repeated_read(access);
         let strength =
             |shape: Element| if is_repeated { shape.with("opacity", 0.4) } else { shape };
-        let shaft = strength(self.upright(x, [start, end], "s-hold", stroke));
+        let shaft = strength(self.upright(x, [start, end], "s-hold", dash));
         self.add_in_hue(Layer::Arrows, access.client, shaft);
         if let Some(why) = access.rejection() {
             self.rejection(access, why, x, cell);
@@ -161,7 +161,7 @@ impl Drawing<'_> {
             return client.bottom;
         }
         let y = if self.is_card { client.bottom + 5 } else { below(client) + ROW / 2 + 2 };
-        let start = self.upright(sent, [client.bottom, y + 1], "s-hold", Stroke::Solid);
+        let start = self.upright(sent, [client.bottom, y + 1], "s-hold", Dash::Solid);
         for part in [start, line([sent, arrival], [y; 2], "s-hold").with("stroke-width", 2)] {
             self.add_in_hue(Layer::Arrows, access.client, part);
         }

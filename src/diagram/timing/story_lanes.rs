@@ -4,11 +4,12 @@ use lockscope_core::sim::{Micros, ProcId};
 
 use super::clients::{below, rounded};
 use super::coordinates::{Permille, Span};
-use super::drawing::{Drawing, Extent, Layer, Stroke, Wording, line, path};
-use super::labels::{Spot, Topic};
+use super::drawing::{Drawing, Extent, Layer, line, path};
+use super::labels::{Spot, Topic, Wording};
 use super::lanes::{ROW, Strip};
 use super::story_facts::{Countdown, Look, Note, Period, Request};
 use crate::paint::html::tag;
+use crate::paint::primitives::Dash;
 
 /// The gap between a client's bar and the cross of a failed request.
 const CROSS_HEIGHT: i32 = 11;
@@ -82,7 +83,7 @@ impl Drawing<'_> {
         };
         let Some(x) = self.x(at) else { return };
         let end = if has_failed { bar.top - CROSS_HEIGHT } else { target.bottom + 4 };
-        let shaft = self.upright(x, [end, bar.middle()], "s-hold", Stroke::Solid);
+        let shaft = self.upright(x, [end, bar.middle()], "s-hold", Dash::Solid);
         self.add_in_hue(Layer::Arrows, client, shaft);
         let head = if has_failed {
             path("s-hold", "M-4-4 4 4M4-4-4 4").with("stroke-width", 2)
@@ -101,7 +102,7 @@ impl Drawing<'_> {
         let Some(x) = self.x(*at) else { return };
         let top = self.lanes.notes_bottom;
         let bottom = self.lanes.clients.last().copied().map_or(top, Strip::middle);
-        let guide = self.upright(x, [top, bottom], "s-muted", Stroke::Dotted);
+        let guide = self.upright(x, [top, bottom], "s-muted", Dash::Dotted);
         self.add(Layer::Guides, guide);
         let y = top - ROW + ROW / 2;
         let wording = Wording::bold("f-ink halo s-ground", texts);
