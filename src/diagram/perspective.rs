@@ -38,8 +38,7 @@ pub fn layout_perspective(run: &Run, node: ProcId, seen: &[Observation], width: 
         let words = narrate::seen_words(run, seen);
         let note =
             run.record.event(seen.event).note().filter(|_| seen.what == ObservationKind::Did);
-        let draws = words.is_some() || !matches!(seen.what, ObservationKind::Did);
-        if !draws {
+        if words.is_none() && seen.what == ObservationKind::Did {
             if let Some(Testimony::Doubt(..)) = note {
                 drawn.believed(belief.take());
             }
@@ -154,19 +153,13 @@ impl PerspectiveBuilder<'_> {
 
     /// Adds a label beside the lane, on the side that has room.
     fn say(&mut self, index: usize, note: Option<&Testimony>, words: &str) {
-        let role = match note {
-            Some(Testimony::Reject(..)) => Role::Fenced,
-            Some(Testimony::Accept(..) | Testimony::Grant { .. } | Testimony::Believe(..)) => {
-                Role::Hold
-            }
-            _ => Role::Ink,
-        };
         let at = Point { x: self.own, y: self.y };
-        let sign = match note {
-            Some(Testimony::Accept(..)) => Some(Shape::Accepted { at }),
-            Some(Testimony::Reject(..)) => Some(Shape::Rejected { at }),
-            Some(Testimony::Free(..)) => Some(Shape::Hourglass { at }),
-            _ => None,
+        let (role, sign) = match note {
+            Some(Testimony::Accept(..)) => (Role::Hold, Some(Shape::Accepted { at })),
+            Some(Testimony::Reject(..)) => (Role::Fenced, Some(Shape::Rejected { at })),
+            Some(Testimony::Free(..)) => (Role::Ink, Some(Shape::Hourglass { at })),
+            Some(Testimony::Grant { .. } | Testimony::Believe(..)) => (Role::Hold, None),
+            _ => (Role::Ink, None),
         };
         let clear = sign.as_ref().map_or(8, |s| s.bounds().right - self.own + 4);
         if let Some(sign) = sign {
@@ -192,8 +185,7 @@ impl PerspectiveBuilder<'_> {
 
     fn finish(mut self, any: bool) -> Picture {
         let bottom = self.y + 36;
-        let node = self.node;
-        let others = self.lanes.iter().filter(|l| l.node != node).map(|l| l.x);
+        let others = self.lanes.iter().filter(|l| l.node != self.node).map(|l| l.x);
         let mut behind: Vec<Shape> = others
             .map(|x| Shape::Fog { area: Area { left: x - 14, top: HEADER, right: x + 14, bottom } })
             .collect();
@@ -201,11 +193,8 @@ impl PerspectiveBuilder<'_> {
             let (x, top) = (self.own, HEADER);
             behind.push(Shape::Lifeline { x, top, bottom: self.y + 12, dashed: false });
         }
-        let marks = std::mem::take(&mut self.marks);
-        for shape in behind {
-            self.push(0, Role::Muted, shape);
-        }
-        self.marks.extend(marks);
+        let mark = |shape| Mark::new(EventId(0), Role::Muted, Micros::ZERO, None, shape);
+        self.marks.splice(..0, behind.into_iter().map(mark));
         Picture {
             width: self.width,
             room: self.width,

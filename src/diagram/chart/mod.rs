@@ -48,13 +48,14 @@ pub fn chart(
     let plot =
         Area { left: 52, top: 2 * ROW + 2, right: width - 16 - labels, bottom: height - ROW - 12 };
     let values = &results.axis.values;
-    let (y, is_logarithmic) = vertical(results, figure, plot);
+    let y = vertical(results, figure, plot);
     let x = Scale::linear(values[0], values[values.len() - 1]);
     let chart = Chart { results, figure, lines, plot, x, y };
-    let title = format!("{}{}", figure.title, if is_logarithmic { " (log scale)" } else { "" });
+    let title =
+        format!("{}{}", figure.title, if chart.y.is_logarithmic { " (log scale)" } else { "" });
     let mut marks =
         vec![strong(text(Point { x: 0, y: ROW }, title.clone(), Anchor::Start, Role::Ink))];
-    marks.extend(chart.axes(is_logarithmic));
+    marks.extend(chart.axes());
     let mut elements = Vec::from_iter(marks.iter().map(Primitive::element));
     elements.extend((0..chart.lines.len()).map(|index| chart.in_colour(index, &chart.line(index))));
     elements.extend(chart.labels());
@@ -84,7 +85,7 @@ pub fn charts_svg(results: &Results) -> String {
 }
 
 /// The vertical scale. It is logarithmic if an even one would press a limit or a line to the foot.
-fn vertical(results: &Results, figure: &Figure, plot: Area) -> (Scale, bool) {
+fn vertical(results: &Results, figure: &Figure, plot: Area) -> Scale {
     let peak = |line: usize| {
         let summaries =
             (0..results.axis.values.len()).filter_map(|v| results.summary(v, line, figure));
@@ -98,10 +99,8 @@ fn vertical(results: &Results, figure: &Figure, plot: Area) -> (Scale, bool) {
     let finest =
         if figure.unit == Unit::Share { ONE / u64::from(results.plan.runs.max(1)) } else { 0 };
     match peaks.into_iter().filter(|peak| *peak > 0).min() {
-        Some(least) if least < most / 20 => {
-            (Scale::logarithmic(finest.max(least / 10), most), true)
-        }
-        _ => (Scale::up_to(most, ((plot.bottom - plot.top) / 28).clamp(2, 6) as u64), false),
+        Some(least) if least < most / 20 => Scale::logarithmic(finest.max(least / 10), most),
+        _ => Scale::up_to(most, ((plot.bottom - plot.top) / 28).clamp(2, 6) as u64),
     }
 }
 
@@ -135,13 +134,13 @@ impl Chart<'_> {
         level(self.plot.left, self.plot.right, y, pen)
     }
 
-    fn axes(&self, is_logarithmic: bool) -> Vec<Primitive> {
+    fn axes(&self) -> Vec<Primitive> {
         let Area { left, top, right, bottom } = self.plot;
         let mut marks = Vec::new();
         for tick in self.y.ticks(((bottom - top) / 28).clamp(2, 6) as u64) {
             let y = self.y(tick);
             // The foot of a logarithmic scale also holds all smaller values.
-            let or_less = if is_logarithmic && y == bottom { "≤" } else { "" };
+            let or_less = if self.y.is_logarithmic && y == bottom { "≤" } else { "" };
             marks.push(self.across(y, Pen { ink: Ink::Hairline, tenths: 10, dash: Dash::Solid }));
             let words = format!("{or_less}{}", quantity(self.figure.unit, tick));
             marks.push(text(Point { x: left - 6, y: y + 4 }, words, Anchor::End, Role::Muted));

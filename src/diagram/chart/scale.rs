@@ -6,7 +6,7 @@ use lockscope_sweep::round_step;
 pub struct Scale {
     least: u64,
     most: u64,
-    is_logarithmic: bool,
+    pub is_logarithmic: bool,
 }
 
 impl Scale {

@@ -94,8 +94,7 @@ impl Composer<'_> {
             let x = self.x(bar.client) - self.offsets.pitch * bar.column;
             let (top, bottom) = (self.y(bar.from), self.y(bar.to));
             let area = Area { left: x - 16, top, right: x - 8, bottom };
-            self.space.block(area);
-            self.push(bar.event, Role::Stale, bar.from, Some(bar.to), Shape::Valid { area });
+            self.span(bar, Role::Stale, Shape::Valid { area }, area);
         }
     }
 

@@ -89,12 +89,8 @@ impl<'r> Composer<'r> {
         self.picture.y_of(at)
     }
 
-    pub(super) fn lane(&self, node: ProcId) -> Option<&Lane> {
-        self.picture.lane(node)
-    }
-
     pub(super) fn x(&self, node: ProcId) -> i32 {
-        self.lane(node).map_or(0, |l| l.x)
+        self.picture.lane(node).map_or(0, |l| l.x)
     }
 
     /// The index of a node's lane, from the left.

@@ -79,17 +79,14 @@ impl Composer<'_> {
             let pair = names.member(c.from).zip(names.member(c.to))?;
             (c.at == cut.at).then_some((c.event, pair))
         });
-        let (mut these, mut those, mut first) = (Vec::new(), Vec::new(), None);
-        for (event, (one, other)) in pairs {
-            first.get_or_insert(event);
+        pairs.clone().next().filter(|(first, _)| *first == cut.event)?;
+        let (mut these, mut those) = (Vec::new(), Vec::new());
+        for (_, (one, other)) in pairs {
             for (side, name) in [(&mut these, one), (&mut those, other)] {
                 if !side.contains(&name) {
                     side.push(name);
                 }
             }
-        }
-        if first != Some(cut.event) {
-            return None;
         }
         let (these, those) = (these.join(", "), those.join(", "));
         let far = format!("cut off from {those}");

@@ -245,8 +245,7 @@ fn upon<'a>(
 
 /// The y coordinates of a track at two x positions within one segment.
 fn ends(track: &[Point], left: i32, right: i32) -> Option<(i32, i32)> {
-    track.windows(2).find_map(|leg| {
-        let (from, to) = (leg[0], leg[1]);
+    track.array_windows().find_map(|&[from, to]| {
         let spans = from.x.min(to.x) <= left && right <= from.x.max(to.x);
         spans.then(|| (height(from, to, left), height(from, to, right)))
     })

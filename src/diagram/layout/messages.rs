@@ -75,14 +75,10 @@ impl Composer<'_> {
 
     /// The end of an arrow: the lifeline, or the edge of the sign that the message causes.
     fn head(&self, flight: &Flight, signs: &[(MsgId, Point, i32)], point: Point) -> Point {
-        match signs.binary_search_by_key(&flight.id, |s| s.0) {
-            Ok(found) => {
-                let (_, at, reach) = signs[found];
-                let side = (self.x(flight.from) - at.x).signum();
-                Point { x: at.x + side * reach, y: at.y }
-            }
-            Err(_) => point,
-        }
+        let Ok(found) = signs.binary_search_by_key(&flight.id, |s| s.0) else { return point };
+        let (_, at, reach) = signs[found];
+        let side = (self.x(flight.from) - at.x).signum();
+        Point { x: at.x + side * reach, y: at.y }
     }
 
     /// Requests a label beside a point between lanes.

@@ -15,20 +15,11 @@ use crate::scene::crowd::BURST;
 const DRAWN: usize = 6;
 
 /// Watches that are drawn as one mark.
-#[derive(Default)]
 struct WatchGroup {
-    first: Option<EventId>,
+    first: EventId,
     /// The time of the latest watch event in the mark.
     shown: Micros,
     ends: Vec<[Point; 2]>,
-}
-
-impl WatchGroup {
-    fn add(&mut self, event: EventId, at: Micros, ends: [Point; 2]) {
-        self.first.get_or_insert(event);
-        self.shown = self.shown.max(at);
-        self.ends.push(ends);
-    }
 }
 
 impl Composer<'_> {
@@ -38,14 +29,19 @@ impl Composer<'_> {
     pub(super) fn watches(&mut self) {
         let burst = |at: Micros| Micros(if self.scene.crowd { at.0 / BURST.0 } else { at.0 });
         let mut marks: Table<(bool, Micros, ProcId, bool), WatchGroup> = Table::new();
+        let mut add = |key, event, at, ends| {
+            let new = WatchGroup { first: event, shown: at, ends: Vec::new() };
+            let group = marks.entry(key).or_insert(new);
+            group.shown = group.shown.max(at);
+            group.ends.push(ends);
+        };
         for watch in &self.scene.watches {
             let x = self.x(watch.watcher);
             let far = self.x(watch.of.unwrap_or(watch.server));
             let y = self.y(watch.at);
             let whole = watch.of.is_none();
             let key = (false, burst(watch.at), watch.server, whole);
-            let ends = [Point { x, y }, Point { x: far, y }];
-            marks.entry(key).or_default().add(watch.event, watch.at, ends);
+            add(key, watch.event, watch.at, [Point { x, y }, Point { x: far, y }]);
             let Some((event, left, came)) = watch.fired else { continue };
             let from = Point { x, y: self.y(came) };
             // A watch on the whole queue needs no curve: the server's notification already has an
@@ -55,14 +51,12 @@ impl Composer<'_> {
                 None => from,
             };
             let key = (true, burst(came), watch.server, whole);
-            marks.entry(key).or_default().add(event, came, [from, to]);
+            add(key, event, came, [from, to]);
         }
         for ((fired, ..), WatchGroup { first, shown, ends }) in marks {
-            let (Some(event), role) = (first, if fired { Role::Ink } else { Role::Muted }) else {
-                continue;
-            };
+            let role = if fired { Role::Ink } else { Role::Muted };
             ends.iter().for_each(|ends| self.space.block(Shape::eye(ends[0])));
-            self.push(event, role, shown, None, Shape::Watch { ends, fired });
+            self.push(first, role, shown, None, Shape::Watch { ends, fired });
         }
     }
 

@@ -19,7 +19,7 @@ impl Composer<'_> {
         let mut ends = Vec::new();
         let mut free = vec![i32::MIN; self.picture.lanes.len()];
         for sign in signs.iter().filter(|sign| !self.scene.quiet.contains(&sign.event)) {
-            let Some(x) = self.lane(sign.node).map(|l| l.x) else { continue };
+            let Some(x) = self.picture.lane(sign.node).map(|l| l.x) else { continue };
             let icon = icon_shape(sign.kind, Point::default()).and_then(|shape| shape.icon());
             let reach = icon.map_or(0, |(_, radius)| radius);
             let free = &mut free[usize::from(sign.node.0)];

@@ -175,19 +175,12 @@ fn group_header(picture: &Picture, group: &GroupHeader, at: Option<Micros>) -> V
         let letter = line(lane.x, area.top + 35, &lane.label, leads);
         let plate =
             Area { left: lane.x - 9, top: area.top + 23, right: lane.x + 9, bottom: area.top + 40 };
-        match role {
-            Some(ServerRole::Leads(_)) => {
-                drawn.push(filled(&plate, None, Fill::Solid(Role::Ink), 4));
-                drawn.push(text(&letter, Ink::Ground));
-                continue;
-            }
-            Some(ServerRole::Seeks) => {
-                let dotted = Some(pen(Role::Muted, 13, Dash::Dotted));
-                drawn.push(filled(&plate, dotted, Fill::None, 4));
-            }
-            _ => {}
+        if leads {
+            drawn.push(filled(&plate, None, Fill::Solid(Role::Ink), 4));
+        } else if role == Some(ServerRole::Seeks) {
+            drawn.push(filled(&plate, Some(pen(Role::Muted, 13, Dash::Dotted)), Fill::None, 4));
         }
-        drawn.push(text(&letter, Ink::Role(Role::Ink)));
+        drawn.push(text(&letter, if leads { Ink::Ground } else { Ink::Role(Role::Ink) }));
     }
     drawn
 }

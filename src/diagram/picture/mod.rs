@@ -263,11 +263,9 @@ impl Picture {
 
 /// The height at which a moment lies.
 pub(super) fn y_of(knots: &[Knot], at: Micros) -> Option<i32> {
-    let next = knots.partition_point(|k| k.at <= at);
-    let before = next.checked_sub(1).and_then(|i| knots.get(i));
-    let (before, after) = match (before, knots.get(next)) {
-        (Some(before), Some(after)) => (before, after),
-        (one, other) => return one.or(other).map(|k| k.y),
+    let (past, ahead) = knots.split_at(knots.partition_point(|k| k.at <= at));
+    let (Some(before), Some(after)) = (past.last(), ahead.first()) else {
+        return past.last().or(ahead.first()).map(|k| k.y);
     };
     let span = i128::from(after.at.0 - before.at.0);
     let passed = i128::from(at.0 - before.at.0);
@@ -276,11 +274,9 @@ pub(super) fn y_of(knots: &[Knot], at: Micros) -> Option<i32> {
 
 /// The first moment that lies at a height.
 pub(super) fn time_of(knots: &[Knot], y: i32) -> Option<Micros> {
-    let next = knots.partition_point(|k| k.y < y);
-    let before = next.checked_sub(1).and_then(|i| knots.get(i));
-    let (before, after) = match (before, knots.get(next)) {
-        (Some(before), Some(after)) => (before, after),
-        (one, other) => return one.or(other).map(|k| k.at),
+    let (above, below) = knots.split_at(knots.partition_point(|k| k.y < y));
+    let (Some(before), Some(after)) = (above.last(), below.first()) else {
+        return above.last().or(below.first()).map(|k| k.at);
     };
     let (rise, run) = (i128::from(after.y - before.y), i128::from(after.at.0 - before.at.0));
     let passed = (run * i128::from(y - before.y) + rise - 1) / rise.max(1);

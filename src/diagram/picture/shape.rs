@@ -302,12 +302,8 @@ impl Shape {
 
     /// The bounding box.
     pub fn bounds(&self) -> Area {
-        let upright = |x: i32, reach: i32, top: i32, bottom: i32| Area {
-            left: x - reach,
-            top,
-            right: x + reach,
-            bottom,
-        };
+        let upright =
+            |x, reach, top, bottom| Area { left: x - reach, top, right: x + reach, bottom };
         match self {
             Shape::Lifeline { x, top, bottom, .. } => upright(*x, 1, *top, *bottom),
             Shape::Ladder { x, top, bottom } | Shape::Cut { x, top, bottom } => {
@@ -387,8 +383,7 @@ impl Shape {
     /// arrives.
     pub fn on_track(&self, y: i32) -> Option<Point> {
         let Shape::Message { track, .. } = self else { return None };
-        let pair = track.windows(2).find(|p| p[0].y <= y && y < p[1].y.max(p[0].y + 1))?;
-        let (from, to) = (pair[0], pair[1]);
+        let [from, to] = track.array_windows().find(|[a, b]| a.y <= y && y < b.y.max(a.y + 1))?;
         let (rise, run) = (i64::from((to.y - from.y).max(1)), i64::from(to.x - from.x));
         Some(Point { x: from.x + (run * i64::from(y - from.y) / rise) as i32, y })
     }

@@ -130,13 +130,7 @@ fn label_first(
         matches!(flight.end, End::Arrives(_)) && flight.held.is_none()
     };
     let Some(labelled) = arrows.iter().find(whole).or(arrows.first()).copied() else { return };
-    let words: Vec<String> = said
-        .iter()
-        .map(|(words, count)| match count {
-            1 => words.clone(),
-            _ => repeated(words, *count),
-        })
-        .collect();
+    let words = Vec::from_iter(said.iter().map(|(words, count)| repeated(words, *count)));
     let mut told = [false; 3];
     for index in arrows {
         let flight = &mut flights[*index];
@@ -153,7 +147,7 @@ fn label_first(
     }
 }
 
-/// The label of several equal messages: `OK ×3`.
+/// The label of equal messages: `OK ×3`, or `OK` for a single one.
 pub(crate) fn repeated(label: &str, count: usize) -> String {
-    format!("{label} ×{count}")
+    if count == 1 { label.into() } else { format!("{label} ×{count}") }
 }

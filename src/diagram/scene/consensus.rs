@@ -106,12 +106,9 @@ pub(crate) fn heartbeats(run: &Run, slow: Micros) -> Set<MsgId> {
 /// Finds messages lost after their receiver's program ended normally. The client no longer needs
 /// them.
 pub(super) fn lost_after_exit(run: &Run) -> Set<MsgId> {
-    let mut ends: Table<ProcId, EventId> = Table::new();
-    for (index, event) in run.record.events.iter().enumerate() {
-        if let What::End(0) = event.what {
-            ends.insert(event.node, EventId(index as u32));
-        }
-    }
+    let events = (0..).map(EventId).zip(&run.record.events);
+    let exits = events.filter(|(_, event)| matches!(event.what, What::End(0)));
+    let ends = Table::from_iter(exits.map(|(id, event)| (event.node, id)));
     let has_heartbeats = !run.names().deployment.beats().is_empty();
     let messages = run.record.messages.iter().enumerate().filter(|_| has_heartbeats);
     let late = messages.filter(|(_, info)| {
@@ -186,18 +183,12 @@ pub(super) fn role_changes(run: &Run) -> Vec<RoleChange> {
 
 /// The sessions that timed out.
 pub(super) fn lapses(run: &Run) -> Vec<Lapse> {
-    let events = run.record.events.iter().enumerate();
-    let lapses = events.filter_map(|(index, event)| match event.note() {
-        Some(Testimony::Lapse { client, which, heard, span, .. }) => Some(Lapse {
-            which: *which,
-            event: EventId(index as u32),
-            node: event.node,
-            client: *client,
-            heard: *heard,
-            due: heard.plus(*span).min(event.at),
-            at: event.at,
-        }),
-        _ => None,
+    let lapses = (0..).map(EventId).zip(&run.record.events).filter_map(|(id, event)| {
+        let Testimony::Lapse { client, which, heard, span, .. } = *event.note()? else {
+            return None;
+        };
+        let due = heard.plus(span).min(event.at);
+        Some(Lapse { event: id, node: event.node, client, which, heard, due, at: event.at })
     });
     lapses.collect()
 }
@@ -222,10 +213,7 @@ pub(super) fn hide_behind_held(
             held.insert(way, flight.event);
             return true;
         }
-        let late = match flight.end {
-            End::Arrives(at) => at.since(flight.sent) > slow,
-            _ => false,
-        };
+        let late = matches!(flight.end, End::Arrives(at) if at.since(flight.sent) > slow);
         let first = held.get(&way).copied().filter(|_| late);
         waits.extend(first.map(|first| (flight.event, first)));
         first.is_none()

@@ -34,11 +34,7 @@ pub(super) fn folds(
 ) -> Vec<Fold> {
     let mut folds = Vec::new();
     let events = &run.record.events;
-    for pair in moments.windows(2) {
-        let &[from, to] = pair else { continue };
-        if to.since(from) < IDLE {
-            continue;
-        }
+    for &[from, to] in moments.array_windows().filter(|[from, to]| to.since(*from) >= IDLE) {
         let first = events.partition_point(|e| e.at <= from).min(events.len().saturating_sub(1));
         let start = exchanges.partition_point(|e| e.from <= from);
         let inside = || exchanges[start..].iter().take_while(|e| e.from < to);

@@ -113,11 +113,10 @@ impl Scene {
     pub fn shared(&self) -> Vec<(EventId, EventId)> {
         let bundles = self.bundles.iter().map(|bundle| (bundle.event, &bundle.others));
         let rounds = self.rounds.iter().map(|round| (round.event, &round.others));
-        let of = |(event, others): (EventId, &Vec<EventId>)| -> Vec<(EventId, EventId)> {
-            others.iter().map(|other| (*other, event)).collect()
-        };
-        let mut shared: Vec<_> = bundles.chain(rounds).flat_map(of).collect();
-        shared.extend(self.behind.iter().copied());
+        let mut shared = self.behind.clone();
+        for (event, others) in bundles.chain(rounds) {
+            shared.extend(others.iter().map(|other| (*other, event)));
+        }
         sort_by_key(&mut shared, |pair| *pair);
         shared
     }

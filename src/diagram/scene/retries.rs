@@ -41,8 +41,6 @@ pub(super) fn delay_range(
 ) -> Option<(Micros, Micros)> {
     let inside =
         retry_delays.iter().filter(|rest| from < rest.to && rest.to < to).map(delay_length);
-    let (least, most) = inside.fold((Micros(u64::MAX), Micros::ZERO), |(least, most), span| {
-        (least.min(span), most.max(span))
-    });
+    let (least, most) = (inside.clone().min()?, inside.max()?);
     (least < most).then_some((least, most))
 }

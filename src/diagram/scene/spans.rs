@@ -32,28 +32,24 @@ impl LaneSpans {
 
     /// Collects pauses, downtime and cuts.
     fn collect(&mut self, run: &Run) {
-        let mut open: Table<(u8, ProcId), usize> = Table::new();
+        let (mut paused, mut down) = (Table::<ProcId, usize>::new(), Table::new());
         let end = run.end;
         for (id, event) in (0..).map(EventId).zip(&run.record.events) {
             let node = event.node;
             let stretch = Stretch { node, event: id, from: event.at, to: end, ended: None };
             match &event.what {
                 // A pause within a pause only makes it longer.
-                What::Halt(..) if open.get(&(0, node)).is_none() => {
-                    open.insert((0, node), self.pauses.len());
+                What::Halt(..) if !paused.contains_key(&node) => {
+                    paused.insert(node, self.pauses.len());
                     self.pauses.push(stretch);
                 }
-                What::Resume => {
-                    close(&mut self.pauses, open.remove(&(0, node)), event.at, id);
-                }
+                What::Resume => close(&mut self.pauses, paused.remove(&node), event.at, id),
                 What::Crash(_) => {
-                    close(&mut self.pauses, open.remove(&(0, node)), event.at, id);
-                    open.insert((1, node), self.downs.len());
+                    close(&mut self.pauses, paused.remove(&node), event.at, id);
+                    down.insert(node, self.downs.len());
                     self.downs.push(stretch);
                 }
-                What::Restart => {
-                    close(&mut self.downs, open.remove(&(1, node)), event.at, id);
-                }
+                What::Restart => close(&mut self.downs, down.remove(&node), event.at, id),
                 What::Cut(to) => self.cut(id, event, *to, end),
                 What::Heal(to) => self.heal(id, event, *to),
                 _ => {}
@@ -157,11 +153,7 @@ fn close(stretches: &mut [Stretch], index: Option<usize>, at: Micros, id: EventI
 /// Whether a section asks for a lock before it does any work, as a transaction does. `events` start
 /// at the section's beginning.
 fn locks_first(events: &[Event<Testimony>], client: ProcId) -> bool {
-    for note in events.iter().filter(|event| event.node == client).filter_map(Event::note) {
-        match note {
-            Testimony::Begin(_) | Testimony::Own(_) => {}
-            _ => return matches!(note, Testimony::Ask { ask: Ask::Acquire, .. }),
-        }
-    }
-    false
+    let mut notes = events.iter().filter(|event| event.node == client).filter_map(Event::note);
+    let first = notes.find(|note| !matches!(note, Testimony::Begin(_) | Testimony::Own(_)));
+    matches!(first, Some(Testimony::Ask { ask: Ask::Acquire, .. }))
 }

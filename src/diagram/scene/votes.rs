@@ -80,37 +80,27 @@ pub(crate) fn held_by(run: &Run) -> Vec<HeldBy> {
 
 /// All vote counts of a run, in time order.
 pub(crate) fn vote_counts(run: &Run) -> Vec<VoteCount> {
-    let mut asked: Table<(ProcId, LockId, Ask), (EventId, Micros)> = Table::new();
+    let mut asks: Table<(ProcId, LockId, Ask), (EventId, Micros)> = Table::new();
     let mut all: Vec<(VoteCount, LockId)> = Vec::new();
     for (index, event) in run.record.events.iter().enumerate() {
         let (id, node, at) = (EventId(index as u32), event.node, event.at);
         match event.note() {
             Some(Testimony::Ask { lock, ask, .. }) => {
-                asked.insert((node, *lock, *ask), (id, at));
+                asks.insert((node, *lock, *ask), (id, at));
             }
-            Some(Testimony::Count(lock, ask, ballot, elapsed, left)) => {
-                let (began, from) = asked.get(&(node, *lock, *ask)).copied().unwrap_or((id, at));
-                if *ask == Ask::Renew && left.is_some() {
+            Some(&Testimony::Count(lock, ask, ballot, elapsed, left)) => {
+                let (asked, from) = asks.get(&(node, lock, ask)).copied().unwrap_or((id, at));
+                if ask == Ask::Renew && left.is_some() {
                     // The renewal replaces the previous validity time.
-                    let last = all.iter_mut().rev().find(|t| t.0.node == node && t.1 == *lock);
+                    let last = all.iter_mut().rev().find(|t| t.0.node == node && t.1 == lock);
                     if let Some(good) = last.and_then(|t| t.0.good.as_mut()) {
                         *good = at.min(*good);
                     }
                 }
-                let good = left.and_then(|left| until(run, (node, *lock), at, left));
-                let (ballot, elapsed, left) = (*ballot, *elapsed, *left);
-                let count = VoteCount {
-                    node,
-                    asked: began,
-                    from,
-                    event: id,
-                    at,
-                    ballot,
-                    elapsed,
-                    left,
-                    good,
-                };
-                all.push((count, *lock));
+                let good = left.and_then(|left| until(run, (node, lock), at, left));
+                let count =
+                    VoteCount { node, asked, from, event: id, at, ballot, elapsed, left, good };
+                all.push((count, lock));
             }
             _ => {}
         }

@@ -55,11 +55,8 @@ pub(super) fn completion(plot: &Plot, row: &Row) -> EventId {
     // A server reports what a request does, such as the end of a lease, after its arrival.
     let node = record.event(end).node;
     let reports = record.events[end.0 as usize + 1..].iter().take_while(|event| {
-        let is_same_step = (event.node, event.at) == (node, plot.time(end));
-        is_same_step
-            && matches!(event.what, What::Note(_))
-            && row.call().is_some()
-            && !plot.is_client(node)
+        (event.node, event.at) == (node, plot.time(end)) && matches!(event.what, What::Note(_))
     });
-    EventId(end.0 + reports.count() as u32)
+    let asks_a_server = row.call().is_some() && !plot.is_client(node);
+    if asks_a_server { EventId(end.0 + reports.count() as u32) } else { end }
 }

@@ -41,14 +41,9 @@ impl Plot<'_> {
         for (hold, node, standing) in now {
             let event = if node == hold.client { moment.event } else { hold.grant.0 };
             open.push((hold, self.bars.len()));
-            self.bars.push(Bar {
-                node,
-                event,
-                standing,
-                from: moment,
-                to: Instant::end_of(run.end),
-            });
-            self.explain(hold, self.bars[self.bars.len() - 1]);
+            let bar = Bar { node, event, standing, from: moment, to: Instant::end_of(run.end) };
+            self.bars.push(bar);
+            self.explain(hold, bar);
         }
     }
 

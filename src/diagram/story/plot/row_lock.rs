@@ -15,11 +15,11 @@ impl Plot<'_> {
     /// Simulates the run again, and begins a new bar whenever that row's lock changes hands. No
     /// event reports that an update locks its row, so this follows the server's state.
     pub(super) fn row_lock(&mut self, horizon: Micros) {
-        let Some((server, mut row)) = self.first_awaited_row() else { return };
+        let Some((server, RowNote { table, id, .. })) = self.first_awaited_row() else { return };
         // The empty bars would say that these clients work without any lock.
         self.spans.sections.clear();
         let (run, mut world) = (self.run, self.run.compiled.world());
-        row = RowNote { table: row.table, id: row.id, ..RowNote::default() };
+        let mut row = RowNote::default();
         loop {
             let first = world.events();
             if !world.step(&mut Discard) || world.now() > horizon {
@@ -31,10 +31,8 @@ impl Plot<'_> {
             }
             let mut rows =
                 world.insides(server).rows.into_iter().filter(|_| !world.is_down(server));
-            let found = rows.find(|other| (other.table, other.id) == (row.table, row.id));
-            let now =
-                found.unwrap_or(RowNote { table: row.table, id: row.id, ..RowNote::default() });
-            let before = std::mem::replace(&mut row, now);
+            let now = rows.find(|other| (other.table, other.id) == (table, id));
+            let before = std::mem::replace(&mut row, now.unwrap_or_default());
             if before.locked_by == row.locked_by {
                 continue;
             }
