@@ -31,22 +31,15 @@ pub(crate) fn classify(run: &Run, tiers: &Tiers) -> Vec<Traffic> {
     for (id, message) in (0..).map(MsgId).zip(&record.messages) {
         let sent = message.sent.0 as usize + 1;
         for event in events.by_ref().take(sent - seen) {
-            match event.note() {
-                Some(Testimony::Ask { ask: Ask::Acquire, first, .. }) => {
-                    is_routine[usize::from(event.node.0)] = !first;
-                }
+            is_routine[usize::from(event.node.0)] = match (&event.what, event.note()) {
+                (_, Some(Testimony::Ask { ask: Ask::Acquire, first, .. })) => !first,
                 // A library may still say goodbye after its program has ended.
-                None if matches!(event.what, What::End(0)) => {
-                    is_routine[usize::from(event.node.0)] = true
+                (What::End(0), _) => true,
+                (What::Restart, _) | (_, Some(Testimony::Believe(..) | Testimony::Begin(_))) => {
+                    false
                 }
-                None if matches!(event.what, What::Restart) => {
-                    is_routine[usize::from(event.node.0)] = false
-                }
-                Some(Testimony::Believe(..) | Testimony::Begin(_)) => {
-                    is_routine[usize::from(event.node.0)] = false;
-                }
-                _ => {}
-            }
+                _ => continue,
+            };
         }
         seen = sent;
         let (from, to, body) = (message.from, message.to, &message.body);

@@ -7,8 +7,7 @@ use lockscope_narrate as narrate;
 use super::bands::{WHOLE, along, placed};
 use super::html::{aloud, button, when, words};
 use super::painter::{Controls, Painter};
-use crate::hand::Act;
-use crate::hand::INSTANT;
+use crate::hand::{Act, INSTANT};
 use crate::scene::{Belief, Client, Flight, LINGER};
 
 /// A phone has room for this many labels side by side.
@@ -93,15 +92,12 @@ impl Painter<'_> {
             } else {
                 self.packet(own.flight)
             };
-            let element = element.with("style", placed(own.place));
+            let mut element = element.with("style", placed(own.place));
             // The scissors that heal the wire stand at this place.
-            let side = if own.place[0] > WHOLE / 2 { "left" } else { "right" };
-
-            let element = if own.is_stuck && !own.is_held {
-                element.with("data-beside", side)
-            } else {
-                element
-            };
+            if own.is_stuck && !own.is_held {
+                let side = if own.place[0] > WHOLE / 2 { "left" } else { "right" };
+                element = element.with("data-beside", side);
+            }
             elements.push(element.with("data-key", format!("{} {has_label}", own.flight.id.0)));
         }
         elements

@@ -196,8 +196,7 @@ impl Reading<'_> {
         }
         let mut notes = self.own_past(node).filter_map(|event| event.note());
         let last = notes.find(|note| matches!(note, Testimony::Read(_) | Testimony::Learn(_)))?;
-        let Testimony::Learn(served) = last else { return None };
-        let Testimony::Serve(.., value) = self.run.record.event(*served).note()? else {
+        let Testimony::Serve(.., value) = event::source(&self.run.record, last) else {
             return None;
         };
         Some(*value)
@@ -299,13 +298,10 @@ impl Reading<'_> {
 
     /// The clients that were notified since the lock was last freed, and have not crashed since.
     fn woken(&self) -> Vec<ProcId> {
-        if !self.past().any(|(_, event)| matches!(event.note(), Some(Testimony::Free(..)))) {
-            return Vec::new();
-        }
-        let events = self.past().map(|(_, event)| event);
         let (mut woken, mut crashed) = (Vec::new(), Vec::new());
-        for event in events.take_while(|event| !matches!(event.note(), Some(Testimony::Free(..)))) {
+        for (_, event) in self.past() {
             match (&event.what, event.note()) {
+                (_, Some(Testimony::Free(..))) => return woken,
                 (What::Crash(_), _) => crashed.push(event.node),
                 (_, Some(Testimony::Wake(_, client))) if !crashed.contains(client) => {
                     woken.push(*client);
@@ -313,7 +309,7 @@ impl Reading<'_> {
                 _ => {}
             }
         }
-        woken
+        Vec::new()
     }
 }
 

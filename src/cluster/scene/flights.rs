@@ -106,9 +106,7 @@ impl Reading<'_> {
             (None, Some(Testimony::Reject(..))) => {
                 cause.map_or(Role::Fenced, |id| self.role_of(id, Role::Ink))
             }
-            (None, Some(Testimony::Own(own))) if own.spec.meaning == EventMeaning::Conflict => {
-                Role::Fenced
-            }
+            (None, Some(note)) if note.meaning() == Some(EventMeaning::Conflict) => Role::Fenced,
             (None, _) => Role::Ink,
         };
         let (words, token) = message_words(self.run, id);

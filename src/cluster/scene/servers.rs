@@ -68,11 +68,9 @@ impl Reading<'_> {
     }
 
     fn term_led(&self, node: ProcId) -> Option<u32> {
-        let mut roles = self.past().filter_map(|(_, event)| match event.note() {
-            Some(Testimony::Stand(role)) if event.node == node => Some(*role),
-            _ => None,
-        });
-        if let Some(ServerRole::Leads(term)) = roles.next() { Some(term) } else { None }
+        let mut notes = self.own_past(node).filter_map(|event| event.note());
+        let last = notes.find(|note| matches!(note, Testimony::Stand(_)))?;
+        if let Testimony::Stand(ServerRole::Leads(term)) = *last { Some(term) } else { None }
     }
 
     /// The newest leader, or else the running server that has taken part in the newest change.
