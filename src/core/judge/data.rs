@@ -33,13 +33,10 @@ impl Data {
     }
 
     pub fn measure(&self, measure: &Measure) -> i64 {
-        let mut total = 0i64;
-        for (id, row) in &self.rows {
-            if id.table == measure.table && matches(measure.filter.as_ref(), row) {
-                total = total.saturating_add(measure.column.map_or(1, |column| row[column]));
-            }
-        }
-        total
+        let rows = self.rows.iter().filter(|(id, _)| id.table == measure.table);
+        let counted = rows.filter(|(_, row)| matches(measure.filter.as_ref(), row));
+        let amounts = counted.map(|(_, row)| measure.column.map_or(1, |column| row[column]));
+        amounts.fold(0, i64::saturating_add)
     }
 }
 

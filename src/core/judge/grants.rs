@@ -73,15 +73,6 @@ impl GrantState {
         }
         broken
     }
-
-    /// Extends the promise. `anew` means that the client asked again after a release that the
-    /// service never saw. The promise then no longer counts as given up.
-    pub fn extend(&mut self, term_end: Option<Micros>, expires: Option<Micros>, anew: bool) {
-        (self.term_end, self.expires) = (term_end, expires);
-        if anew {
-            self.given_up = None;
-        }
-    }
 }
 
 /// All grants of a run.
@@ -229,12 +220,8 @@ impl Grants {
     /// The grants that expired by the service's clock before `at`, without a report from the
     /// service.
     pub fn lapsed(&self, at: Micros) -> Vec<(Micros, Grant)> {
-        let mut lapsed = Vec::new();
-        for grant in &self.open {
-            let expires = self.get(*grant).and_then(|g| g.expires);
-            lapsed.extend(expires.filter(|e| *e < at).map(|e| (e, *grant)));
-        }
-        lapsed
+        let lapse = |grant: &Grant| Some((self.get(*grant)?.expires.filter(|e| *e < at)?, *grant));
+        self.open.iter().filter_map(lapse).collect()
     }
 
     /// Whether a client writes although another one holds the lock, and it does not.

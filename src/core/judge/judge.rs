@@ -311,15 +311,14 @@ impl Judge {
         (term, expires): (Option<Micros>, Option<Micros>),
         by: ProcId,
     ) {
-        if let Some(state) = self.grants.get_mut(grant) {
-            if by != state.client {
-                // The holder does not know of this renewal, so its promise stays unchanged.
-                state.expires = expires;
-                return;
-            }
-            let key = (state.lock, state.client);
-            let gone = self.released.get(&key).copied().unwrap_or(false);
-            state.extend(term.map(|t| at.plus(t)), expires, !gone);
+        let Some(state) = self.grants.get_mut(grant) else { return };
+        state.expires = expires;
+        // The holder does not know of another client's renewal, so its promise stays unchanged.
+        if by == state.client {
+            state.term_end = term.map(|t| at.plus(t));
+            // The client may have asked again after a release that the service never saw.
+            let sent_release = self.released.get(&(state.lock, by)) == Some(&true);
+            state.given_up = state.given_up.filter(|_| sent_release);
         }
     }
 
@@ -441,7 +440,6 @@ impl Judge {
                 let trips = self.trips.entry(client).or_default();
                 *trips = if first { 1 } else { *trips + 1 };
             }
-            Ask::Token => *self.trips.entry(client).or_default() += 1,
             // A client that still believes is only cleaning up a failed attempt. It keeps its lock.
             Ask::Release if self.beliefs.get(&(lock, client)).is_some_and(|b| !b.told) => {}
             Ask::Release if first => {
@@ -450,7 +448,7 @@ impl Judge {
                 self.released.insert((lock, client), true);
                 self.grants.give_up(id, request.from, client, Some(lock));
             }
-            Ask::List | Ask::Watch | Ask::WatchAll | Ask::Find => {
+            Ask::Token | Ask::List | Ask::Watch | Ask::WatchAll | Ask::Find => {
                 *self.trips.entry(client).or_default() += 1
             }
             Ask::Enter => self.grants.forget(request.from, client, lock),

@@ -36,7 +36,7 @@ struct ClientReads {
     known: Vec<LastRead>,
     /// The cells that influence a task's next write: those behind a rejection, and those the
     /// rejected section read.
-    decided: Vec<(u16, Cells)>,
+    decided: Table<u16, Cells>,
     bases: Table<(u16, CellId), Basis>,
 }
 
@@ -111,10 +111,7 @@ impl ReadSets {
         for known in state.known.iter().filter(|k| over && (k.task, k.section) == (task, number)) {
             decided.join(Cells::one(known.cell));
         }
-        match state.decided.iter_mut().find(|d| d.0 == task) {
-            Some((_, cells)) => _ = cells.join(decided),
-            None => state.decided.push((task, decided)),
-        }
+        state.decided.entry(task).or_default().join(decided);
     }
 
     /// The cell versions that a write depends on but its own section did not read. These are the
@@ -124,11 +121,10 @@ impl ReadSets {
         let Section { client, number, task } = op.section;
         let Some(state) = self.clients.get_mut(&client) else { return Vec::new() };
         let mut from = write.from;
-        for (_, cells) in state.decided.iter_mut().filter(|d| d.0 == task) {
-            // A condition that tests a cell again replaces what the rejection told about it.
-            for cell in std::mem::take(cells).iter().filter(|cell| !write.tests.has(*cell)) {
-                from.join(Cells::one(cell));
-            }
+        let decided = state.decided.remove(&task).unwrap_or_default();
+        // A condition that tests a cell again replaces what the rejection told about it.
+        for cell in decided.iter().filter(|cell| !write.tests.has(*cell)) {
+            from.join(Cells::one(cell));
         }
         let latest = |cell: CellId| {
             let of = |k: &&LastRead| k.cell == cell;

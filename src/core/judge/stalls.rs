@@ -42,7 +42,6 @@ impl RowWait {
 /// A client's rejected writes since the last effect of any client.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rejections {
-    pub client: ProcId,
     pub count: u32,
     pub first: Micros,
     pub last: Micros,
@@ -75,7 +74,7 @@ pub(super) struct Progress {
     any: bool,
     pub looks: Table<ProcId, Looks>,
     pub row_waits: Vec<RowWait>,
-    pub rejections: Vec<Rejections>,
+    pub rejections: Table<ProcId, Rejections>,
     /// The clients whose last transaction was rolled back to end a deadlock.
     pub victims: Set<ProcId>,
     /// When each client last had an effect.
@@ -177,32 +176,21 @@ impl Progress {
         self.row_waits.retain(|wait| wait.client != client || wait.conn.is_some());
         self.effects.insert(client, at);
         self.looks.remove(&client);
-        self.rejections.clear();
+        self.rejections = Table::new();
     }
 
     /// Records a rejected write.
-    pub fn rejected(&mut self, client: ProcId, at: Micros, is_declined: bool) {
-        if let Some(own) = self.rejections.iter_mut().find(|own| own.client == client) {
-            (own.count, own.last) = (own.count + 1, at);
-            own.are_declined &= is_declined;
-        } else {
-            self.rejections.push(Rejections {
-                client,
-                count: 1,
-                first: at,
-                last: at,
-                are_declined: is_declined,
-                unanswered: 0,
-            });
-        }
+    pub fn rejected(&mut self, client: ProcId, at: Micros, is_declined: bool) -> &mut Rejections {
+        let none = Rejections { count: 0, first: at, last: at, are_declined: true, unanswered: 0 };
+        let own = self.rejections.entry(client).or_insert(none);
+        (own.count, own.last) = (own.count + 1, at);
+        own.are_declined &= is_declined;
+        own
     }
 
     /// A request to a storage that has got no answer counts like a rejection, until a read succeeds.
     pub fn unanswered(&mut self, client: ProcId, at: Micros) {
-        self.rejected(client, at, true);
-        for series in self.rejections.iter_mut().filter(|series| series.client == client) {
-            series.unanswered += 1;
-        }
+        self.rejected(client, at, true).unanswered += 1;
     }
 
     /// Records a request about a lock by a client that does not think it has that lock.
@@ -227,7 +215,9 @@ impl Progress {
 
     /// A client that reads again after a failed condition is polling.
     pub fn has_read(&mut self, client: ProcId) {
-        self.rejections.retain(|own| own.client != client || !own.are_declined);
+        if self.rejections.get(&client).is_some_and(|own| own.are_declined) {
+            self.rejections.remove(&client);
+        }
     }
 
     /// When a client last had an effect. With `or_computed`, the end of its `work` counts too.

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
+use super::data::{Data, matches};
 use super::ids::{CellId, RowId, Section};
-use super::report::{RowChange, RowWrite};
+use super::report::{RowChange, RowQuery, RowWrite};
 use super::row_reads::RowReads;
 use super::split_updates::SplitUpdates;
 use super::transactions::Transactions;
@@ -50,6 +51,14 @@ pub(super) struct LateRow {
     pub waiter: ProcId,
     /// The statement's section, once the statement has matched nothing although this row matches.
     pub missed_by: Option<Section>,
+}
+
+impl LateRow {
+    /// Whether this is a statement of the waiter, and the row matches it.
+    pub fn meets(&self, query: &RowQuery, data: &Data) -> bool {
+        (self.waiter, self.row.table) == (query.section.client, query.table)
+            && data.rows.get(&self.row).is_some_and(|row| matches(query.filter.as_ref(), row))
+    }
 }
 
 #[derive(Clone, Default, Debug)]

@@ -147,18 +147,13 @@ impl Judge {
 
     fn recovery(&self) -> Option<u64> {
         let one = |(at, lock): &(Micros, LockId)| {
-            let waits = first_wait(self.acquires.get(lock)?, *at);
-            let from = (*at).max(waits?);
+            let lasting = self.acquires.get(lock)?.iter().map(|a| a.1).filter(|span| span.1 > *at);
+            let from = lasting.map(|span| span.0).min()?.max(*at);
             let next = self.grant_moments.iter().find(|g| g.1 == *lock && g.0 >= from)?;
             Some(next.0.since(from).0)
         };
         self.holder_crashes.iter().filter_map(one).max()
     }
-}
-
-/// The start of the first wait that lasts beyond `at`.
-fn first_wait(acquires: &[(ProcId, Span)], at: Micros) -> Option<Micros> {
-    acquires.iter().map(|a| a.1).filter(|span| span.1 > at).map(|span| span.0).min()
 }
 
 /// Those of the sorted, separate spans that overlap `span`.

@@ -6,8 +6,7 @@ use crate::judge::stalls::{ROUNDS, Rejections, RowWait};
 use crate::judge::terms::Ask;
 use crate::judge::verdict::Stall;
 use crate::judge::work::Ahead;
-use crate::sim::Outcome;
-use crate::sim::{Micros, ProcId, Set, Table};
+use crate::sim::{Micros, Outcome, ProcId, Set, Table};
 
 /// A wait during which nobody works becomes an outage after this time.
 pub(super) const PATIENCE: Micros = Micros::from_secs(10);
@@ -205,7 +204,7 @@ impl Judge {
     /// Finds the clients whose writes keep being rejected while no other client works.
     fn close_rejections(&self, end: Micros, stalled: &mut Table<ProcId, Stall>) {
         let all = &self.progress.rejections;
-        let is_rejected = |client| all.iter().any(|own| own.client == client);
+        let is_rejected = |client| all.contains_key(&client);
         // A consumer that waits for messages does not make up for a producer that cannot send them.
         let has_no_message = |client| {
             let last_effect = self.progress.last_sign(client, true).unwrap_or_default();
@@ -218,7 +217,7 @@ impl Judge {
         }
         // A holder without its storage is the cause of its waiters' stall, and no further one.
         let has_waiters = stalled.values().any(|stall| *stall != Stall::Waits);
-        for &Rejections { client, count, first, last, unanswered, .. } in all {
+        for (&client, &Rejections { count, first, last, unanswered, .. }) in all {
             let count = if has_waiters { count - unanswered } else { count };
             let still_tries =
                 end.since(last) < self.patience_with(client) || self.progress.is_busy(client, end);

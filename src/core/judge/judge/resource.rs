@@ -195,11 +195,8 @@ impl Judge {
     /// Notes that a client acts as the holder. A loss that it has not noticed yet counts as
     /// unreported.
     pub(super) fn acts(&mut self, op: &Operation) {
-        let Some(state) = op.grant.and_then(|g| self.grants.get_mut(g)) else {
-            return;
-        };
-        if std::mem::replace(&mut state.unnoticed, false) {
-            self.out.verdict.loss_unreported += 1;
+        if let Some(state) = op.grant.and_then(|g| self.grants.get_mut(g)) {
+            self.out.verdict.loss_unreported += u64::from(std::mem::take(&mut state.unnoticed));
         }
     }
 

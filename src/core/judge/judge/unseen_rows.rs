@@ -37,24 +37,11 @@ impl Judge {
 
     /// Notes the matching rows that were committed while a `SELECT` waited, and that it has not found.
     pub(super) fn note_late_rows(&mut self, query: &RowQuery) {
-        let client = query.section.client;
-        for late in self
-            .tables
-            .late_rows
-            .iter()
-            .filter(|late| (late.waiter, late.row.table) == (client, query.table))
-        {
-            if self.data.rows.get(&late.row).is_some_and(|row| matches(query.filter.as_ref(), row))
-            {
-                let (row, inserter, committed) = (late.row, late.writer, Some(late.committed));
-                self.tables.early_lookups.push(EarlyLookup {
-                    work: None,
-                    client,
-                    row,
-                    inserter,
-                    committed,
-                });
-            }
+        for late in self.tables.late_rows.iter().filter(|late| late.meets(query, &self.data)) {
+            let LateRow { row, waiter: client, writer: inserter, committed, .. } = *late;
+            let lookup =
+                EarlyLookup { work: None, client, row, inserter, committed: Some(committed) };
+            self.tables.early_lookups.push(lookup);
         }
     }
 
@@ -107,13 +94,8 @@ impl Judge {
 
     /// Notes the late rows that a write should have matched, although it matched nothing.
     pub(super) fn note_missed_rows(&mut self, query: &RowQuery) {
-        for late in &mut self.tables.late_rows {
-            let row = self.data.rows.get(&late.row);
-            if (late.waiter, late.row.table) == (query.section.client, query.table)
-                && row.is_some_and(|row| matches(query.filter.as_ref(), row))
-            {
-                late.missed_by = Some(query.section);
-            }
+        for late in self.tables.late_rows.iter_mut().filter(|late| late.meets(query, &self.data)) {
+            late.missed_by = Some(query.section);
         }
     }
 
