@@ -7,6 +7,7 @@ use super::proposal::{ForwardedRequest, Proposal};
 use super::protocol::{Code, CreateMode, Packet, Password, Reply, Request, SessionId};
 use super::server::{ClientConnection, Needs, QueuedRequest, Server};
 use super::session_tracker::password;
+use super::watches::Watches;
 use crate::sim::{ConnId, Cx, Micros, ProcId, Table};
 use crate::systems::consensus::MemberRole;
 use crate::systems::{Body, Locks, commits};
@@ -27,20 +28,23 @@ impl Server {
         cx.send(conn, Body::new("close", 0, Packet::Close), None);
     }
 
+    /// Closes all connections of a session.
+    pub(super) fn hang_up_session(&mut self, cx: &mut Cx<'_, Locks>, session: SessionId) {
+        while let Some(link) = self.links.iter().find(|link| link.session == session) {
+            self.hang_up(cx, link.conn);
+        }
+    }
+
     /// Forgets a connection. The session's writes stay in flight.
     ///
     /// Source: `CommitProcessor` queues requests by session (`pendingRequests`), regardless of the
     /// connection.
     pub(super) fn drop_link(&mut self, conn: ConnId) {
-        if let Some(link) = self.link(conn) {
-            let session = link.session;
-            let works = std::mem::take(&mut link.works).into_iter();
+        for link in self.links.extract_if(.., |link| link.conn == conn) {
+            let (session, works) = (link.session, link.works.into_iter());
             let asked = works.filter(|w| matches!(w.needs, Needs::Ticket(_)) && w.request.writes());
-            let left: Vec<_> =
-                asked.map(|work| (session, QueuedRequest { left: true, ..work })).collect();
-            self.left.extend(left);
+            self.left.extend(asked.map(|work| (session, QueuedRequest { left: true, ..work })));
         }
-        self.links.retain(|link| link.conn != conn);
         self.watches.forget(conn);
     }
 
@@ -51,7 +55,7 @@ impl Server {
     pub(super) fn serve(&mut self, cx: &mut Cx<'_, Locks>, serves: bool) {
         self.serves = serves;
         self.touched = Table::new();
-        self.watches.clear();
+        self.watches = Watches::default();
         self.left.clear();
         for link in std::mem::take(&mut self.links) {
             cx.send(link.conn, Body::new("close", 0, Packet::Close), None);
@@ -70,11 +74,9 @@ impl Server {
         match &*request {
             Request::Connect { .. } if known => {}
             Request::Connect { .. } if !self.serves => self.hang_up(cx, conn),
-            Request::Connect { session, timeout, seen } => {
-                if *seen > self.last {
-                    // The client must not see older state, so it has to try another server.
-                    return self.hang_up(cx, conn);
-                }
+            // The client must not see older state, so it has to try another server.
+            Request::Connect { seen, .. } if *seen > self.last => self.hang_up(cx, conn),
+            Request::Connect { session, timeout, .. } => {
                 let [shortest, longest] = self.start.session_timeouts;
                 let (session, timeout) = (*session, (*timeout).clamp(shortest, longest));
                 self.connect(cx, (conn, peer), (number, request), session, timeout);
@@ -97,9 +99,7 @@ impl Server {
             None => (self.new_session(cx), Proposal::Open),
             Some((session, shown)) => {
                 // Close the session's old connection before any check.
-                let links = self.links.iter().filter(|link| link.session == session);
-                let old: Vec<ConnId> = links.map(|link| link.conn).collect();
-                old.into_iter().for_each(|conn| self.hang_up(cx, conn));
+                self.hang_up_session(cx, session);
                 if shown != password(session) {
                     self.send(cx, conn, number, Reply::Expired);
                     return self.hang_up(cx, conn);
@@ -202,14 +202,10 @@ impl Server {
         if work.left && !matches!(&*work.request, Request::CloseSession) {
             return self.go_on(cx, conn);
         }
-        let moved = matches!(reply, Reply::Error(Code::SessionMoved));
+        let moved = Reply::Error(Code::SessionMoved);
         // This covers a multi too, on any server: `FinalRequestProcessor` checks each part.
         // Recorded in `moved_twice`.
-        let moved_part = match &reply {
-            Reply::Multi(parts) => parts.contains(&Reply::Error(Code::SessionMoved)),
-            _ => false,
-        };
-        if moved || moved_part {
+        if reply == moved || matches!(&reply, Reply::Multi(parts) if parts.contains(&moved)) {
             // The session has moved. The first write on the old connection closes that connection.
             return self.hang_up(cx, conn);
         }
@@ -235,14 +231,8 @@ impl Server {
 
     /// Answers the requests that are ready, in order.
     fn go_on(&mut self, cx: &mut Cx<'_, Locks>, conn: ConnId) {
-        while let Some(link) = self.link(conn) {
-            if matches!(
-                link.works.front(),
-                None | Some(QueuedRequest { needs: Needs::Ticket(_), .. })
-            ) {
-                return;
-            }
-            let Some(work) = link.works.pop_front() else { return };
+        let is_ready = |work: &mut QueuedRequest| !matches!(work.needs, Needs::Ticket(_));
+        while let Some(work) = self.link(conn).and_then(|link| link.works.pop_front_if(is_ready)) {
             match work.needs {
                 Needs::Refused(Code::SessionMoved) => return self.hang_up(cx, conn),
                 Needs::Refused(code) => self.send(cx, conn, work.number, Reply::Error(code)),

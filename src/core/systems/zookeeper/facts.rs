@@ -113,10 +113,8 @@ impl Server {
             let Some(client) = self.client(node.owner) else { continue };
             let created = Some(("czxid", node.czxid.0));
             facts.push(Fact::Holder { lock, client, token: None, created });
-            let ZnodeOwner::Session(session) = node.owner else { continue };
-            let mut sessions = self.lead.iter().flat_map(|lead| lead.sessions.iter());
-            if let Some((_, end, span, _)) = sessions.find(|s| s.0 == session) {
-                let until = clocks.get(ClockKind::Mono).when(now, end);
+            let session = self.session_of_entry(node.owner, now, clocks);
+            if let Some(Fact::Session { until, span, .. }) = session {
                 facts.push(Fact::Ring { lock, until, span });
             }
         }

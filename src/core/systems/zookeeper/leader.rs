@@ -109,7 +109,8 @@ impl Server {
                 _ => return self.say_word(cx, link, ticket, Reply::Done),
             },
             Proposal::Delete(path) => {
-                let op = lead.ahead.empty(&self.tree, zxid(next), &path);
+                let op =
+                    lead.ahead.empty(&self.tree, zxid(next), &path).unwrap_or_else(TxnOp::Error);
                 return self.propose(cx, Txn { session: None, by, asker: None, op });
             }
             Proposal::Write(request) => {
@@ -190,7 +191,7 @@ impl Server {
     pub(super) fn look_for_containers(&mut self, cx: &mut Cx<'_, Locks>) {
         for path in self.tree.empty_containers() {
             let Some((lead, next)) = self.lead.as_mut().zip(self.member.next()) else { return };
-            let op = lead.ahead.empty(&self.tree, zxid(next), &path);
+            let op = lead.ahead.empty(&self.tree, zxid(next), &path).unwrap_or_else(TxnOp::Error);
             self.propose(cx, Txn { session: None, by: cx.me(), asker: None, op });
         }
         if let Some(lead) = &mut self.lead {

@@ -73,12 +73,6 @@ pub(super) struct ClientConnection {
     pub(super) works: VecDeque<QueuedRequest>,
 }
 
-/// The active timers and their deadlines.
-#[derive(Clone, Copy, Default, Debug)]
-pub(super) struct Timers {
-    set: [Option<(Local, TimerId)>; 3],
-}
-
 /// Timer keys: the replicated log, session expiry, and the check for empty containers.
 const MEMBER: u64 = 0;
 const SILENCE: u64 = 1;
@@ -120,7 +114,8 @@ pub struct Server {
     /// The number of session ids issued.
     pub(super) numbered: u64,
     token: TokenSource,
-    alarms: Timers,
+    /// The active timers and their deadlines, by key.
+    alarms: [Option<(Local, TimerId)>; 3],
 }
 
 impl Server {
@@ -144,7 +139,7 @@ impl Server {
             tickets: 0,
             numbered: 0,
             token: TokenSource::default(),
-            alarms: Timers::default(),
+            alarms: [None; 3],
         }
     }
 
@@ -178,23 +173,16 @@ impl Server {
         // A request from a session that has ended or moved is not carried out.
         let is_refused = matches!(txn.op, TxnOp::Error(Code::SessionExpired | Code::SessionMoved));
         let ticket = txn.asker.filter(|_| !is_refused).map(|asker| (asker.server, asker.ticket));
-        let paths = happened.iter().map(|event| {
-            let (ZnodeEvent::Made(path) | ZnodeEvent::Set(path) | ZnodeEvent::Gone(path)) = event;
-            path.as_str()
-        });
+        let paths = happened.iter().map(|ZnodeEvent(_, path)| path.as_str());
         commits::applied(cx, zxid.0, ticket, first, paths);
-        for happened in &happened {
-            for (conn, change, path) in self.watches.fire(happened) {
+        for ZnodeEvent(change, path) in &happened {
+            for (conn, change, path) in self.watches.fire(*change, path) {
                 self.tell_watcher(cx, conn, change, &path);
             }
         }
         let own = txn.asker.filter(|asker| asker.server == self.me());
-        if let (TxnOp::Close { .. }, Some(session)) = (&txn.op, txn.session) {
-            let links = self.links.iter().filter(|link| link.session == session);
-            let gone: Vec<ConnId> = links.map(|link| link.conn).collect();
-            if own.is_none() {
-                gone.into_iter().for_each(|conn| self.hang_up(cx, conn));
-            }
+        if let (TxnOp::Close { .. }, Some(session), None) = (&txn.op, txn.session, own) {
+            self.hang_up_session(cx, session);
         }
         self.settled(cx, zxid, txn);
         if let Some(Asker { ticket, .. }) = own {
@@ -231,7 +219,7 @@ impl Server {
             containers.map(|lead| lead.next_look),
         ];
         for (key, wanted) in wanted.into_iter().enumerate() {
-            let place = &mut self.alarms.set[key];
+            let place = &mut self.alarms[key];
             if place.map(|set| set.0) == wanted {
                 continue;
             }
@@ -311,7 +299,7 @@ impl Actor<Locks> for Server {
     }
 
     fn on_timer(&mut self, cx: &mut Cx<'_, Locks>, key: u64) {
-        if let Some(place) = self.alarms.set.get_mut(key as usize) {
+        if let Some(place) = self.alarms.get_mut(key as usize) {
             *place = None;
         }
         match key {
@@ -345,10 +333,10 @@ impl Actor<Locks> for Server {
         (self.lead, self.serves) = (None, false);
         self.links.clear();
         self.left.clear();
-        self.watches.clear();
+        self.watches = Watches::default();
         self.touched = Table::new();
         self.opened = Table::new();
-        self.alarms = Timers::default();
+        self.alarms = [None; 3];
     }
 
     fn on_settings(&mut self, settings: &Settings) {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::path::Path;
-use super::protocol::{Code, Reply, SessionId, Stat, Zxid};
+use super::protocol::{Change, Code, Reply, SessionId, Stat, Zxid};
 use super::txn::{Txn, TxnOp, ZnodeOwner};
 use crate::sim::{Micros, ProcId, Set, Table};
 
@@ -68,15 +68,8 @@ pub struct Session {
 }
 
 /// A znode change that can trigger watches.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ZnodeEvent {
-    /// The znode was created.
-    Made(Path),
-    /// The znode was deleted.
-    Gone(Path),
-    /// The znode's data was set.
-    Set(Path),
-}
+#[derive(Clone, Debug)]
+pub struct ZnodeEvent(pub Change, pub Path);
 
 /// The committed znodes and sessions.
 #[derive(Clone, Debug)]
@@ -93,23 +86,13 @@ pub struct Tree {
 impl Tree {
     /// A tree with only the built-in znodes.
     pub fn new(runs_over: bool) -> Tree {
-        let mut nodes = Table::new();
-        for path in ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"] {
-            nodes.insert(Path::new(path), Znode::new("".into(), ZnodeOwner::Nobody, Zxid(0)));
-        }
-        let (sessions, opened) = (Table::new(), Table::new());
+        let (nodes, sessions, opened) = Default::default();
         let mut tree = Tree { nodes, sessions, opened, runs_over };
-        tree.adopt("/", &["zookeeper"]);
-        tree.adopt("/zookeeper", &["config", "quota"]);
-        tree
-    }
-
-    fn adopt(&mut self, parent: &str, names: &[&str]) {
-        if let Some(parent) = self.nodes.get_mut(&Path::new(parent)) {
-            for name in names {
-                parent.children.insert((*name).into());
-            }
+        for path in ["/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"] {
+            let node = Znode::new("".into(), ZnodeOwner::Nobody, Zxid(0));
+            tree.insert(Zxid(0), &Path::new(path), node, 0);
         }
+        tree
     }
 
     /// The znode at this path.
@@ -179,7 +162,7 @@ impl Tree {
                 let node = Znode::new(data.clone(), *owner, zxid);
                 let stat = node.stat();
                 self.insert(zxid, path, node, *counter);
-                happened.push(ZnodeEvent::Made(path.clone()));
+                happened.push(ZnodeEvent(Change::Created, path.clone()));
                 Reply::Created(path.clone(), Some(stat))
             }
             TxnOp::Install { path, counter } => {
@@ -200,7 +183,7 @@ impl Tree {
                 node.data = data.clone();
                 (node.version, node.mzxid) = (*version, zxid);
                 let stat = node.stat();
-                happened.push(ZnodeEvent::Set(path.clone()));
+                happened.push(ZnodeEvent(Change::DataChanged, path.clone()));
                 Reply::Stat(stat)
             }
             TxnOp::Multi(ops) => self.act_all(zxid, ops, happened),
@@ -248,6 +231,6 @@ impl Tree {
             parent.children.remove(&path.name().into());
             parent.pzxid = parent.pzxid.max(zxid);
         }
-        happened.push(ZnodeEvent::Gone(path.clone()));
+        happened.push(ZnodeEvent(Change::Deleted, path.clone()));
     }
 }

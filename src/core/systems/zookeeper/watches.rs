@@ -4,7 +4,6 @@
 
 use super::path::Path;
 use super::protocol::{AddWatch, Change, WatchKind};
-use super::tree::ZnodeEvent;
 use crate::sim::{ConnId, Set, Table};
 
 /// The target of a watch.
@@ -22,9 +21,7 @@ enum WatchMode {
     /// The watch fires once.
     Once,
     /// The watch stays until it is removed.
-    Long,
-    /// The watch stays and also covers all descendants.
-    Below,
+    Stays(AddWatch),
 }
 
 /// The watches of one kind. A connection has one watch per path, and the last mode set wins.
@@ -49,12 +46,8 @@ impl Watches {
 
     /// Sets a persistent watch.
     pub fn add(&mut self, path: &Path, conn: ConnId, mode: AddWatch) {
-        let stay = match mode {
-            AddWatch::Persistent => WatchMode::Long,
-            AddWatch::PersistentRecursive => WatchMode::Below,
-        };
-        self.node.insert((path.clone(), conn), stay);
-        self.children.insert((path.clone(), conn), stay);
+        self.node.insert((path.clone(), conn), WatchMode::Stays(mode));
+        self.children.insert((path.clone(), conn), WatchMode::Stays(mode));
     }
 
     /// Removes a connection's watches on a path. Returns false if there were none.
@@ -80,24 +73,14 @@ impl Watches {
         }
     }
 
-    /// Removes all watches, after all connections have closed.
-    pub fn clear(&mut self) {
-        *self = Watches::default();
-    }
-
     /// All watches, as path and connection.
     pub fn iter(&self) -> impl Iterator<Item = (&Path, ConnId)> {
         self.node.keys().chain(self.children.keys()).map(|(path, conn)| (path, *conn))
     }
 
     /// Fires the watches for a change. Returns the events in delivery order.
-    pub fn fire(&mut self, happened: &ZnodeEvent) -> Vec<(ConnId, Change, Path)> {
+    pub fn fire(&mut self, change: Change, path: &Path) -> Vec<(ConnId, Change, Path)> {
         let mut told = Vec::new();
-        let (path, change) = match happened {
-            ZnodeEvent::Made(path) => (path, Change::Created),
-            ZnodeEvent::Gone(path) => (path, Change::Deleted),
-            ZnodeEvent::Set(path) => (path, Change::DataChanged),
-        };
         let mut tell = |conns: &Set<ConnId>, but: &Set<ConnId>, change, path: &Path| {
             let conns = conns.iter().filter(|conn| !but.contains(conn));
             told.extend(conns.map(|conn| (*conn, change, path.clone())));
@@ -126,18 +109,15 @@ fn trigger(kind: &mut WatchTable, path: &Path, change: Change) -> Set<ConnId> {
         rest.is_some_and(|rest| rest.starts_with('/') || above.as_str() == "/")
     };
     let hears = |(at, _): &(Path, ConnId), stay: &WatchMode| match stay {
-        WatchMode::Below => change != Change::ChildrenChanged && (at == path || covers(at)),
-        WatchMode::Once | WatchMode::Long => at == path,
-    };
-    let heard: Vec<((Path, ConnId), WatchMode)> = kind
-        .iter()
-        .filter(|(key, stay)| hears(key, stay))
-        .map(|(key, stay)| (key.clone(), *stay))
-        .collect();
-    for (key, stay) in &heard {
-        if *stay == WatchMode::Once {
-            kind.remove(key);
+        WatchMode::Stays(AddWatch::PersistentRecursive) => {
+            change != Change::ChildrenChanged && (at == path || covers(at))
         }
+        WatchMode::Once | WatchMode::Stays(AddWatch::Persistent) => at == path,
+    };
+    let heard = kind.iter().filter(|(key, stay)| hears(key, stay));
+    let heard = Vec::from_iter(heard.map(|(key, stay)| (key.clone(), *stay)));
+    for (key, _) in heard.iter().filter(|(_, stay)| *stay == WatchMode::Once) {
+        kind.remove(key);
     }
     heard.into_iter().map(|((_, conn), _)| conn).collect()
 }

@@ -51,10 +51,7 @@ impl OutstandingChanges {
         let parts = match request {
             Request::Multi(parts) => parts,
             Request::CloseSession => return self.close(tree, zxid, session, false),
-            request => {
-                let op = self.one(tree, zxid, session, request);
-                return op.unwrap_or_else(TxnOp::Error);
-            }
+            request => return self.one(tree, zxid, session, request).unwrap_or_else(TxnOp::Error),
         };
         let before = self.changes.clone();
         let mut failed = false;
@@ -92,16 +89,13 @@ impl OutstandingChanges {
         TxnOp::Close { gone, expired }
     }
 
-    /// Deletes a znode without a session, such as an empty container. Fails if it has a child.
-    pub fn empty(&mut self, tree: &Tree, zxid: Zxid, path: &Path) -> TxnOp {
-        match self.look(tree, path) {
-            None => TxnOp::Error(Code::NoNode),
-            Some(books) if books.children > 0 => TxnOp::Error(Code::NotEmpty),
-            Some(_) => {
-                self.delete(tree, zxid, path);
-                TxnOp::Delete(path.clone())
-            }
+    /// Deletes a znode, such as an empty container. Fails if it has a child.
+    pub fn empty(&mut self, tree: &Tree, zxid: Zxid, path: &Path) -> Result<TxnOp, Code> {
+        if self.look(tree, path).ok_or(Code::NoNode)?.children > 0 {
+            return Err(Code::NotEmpty);
         }
+        self.delete(tree, zxid, path);
+        Ok(TxnOp::Delete(path.clone()))
     }
 
     /// Drops the changes up to `decided`, which are now in the tree.
@@ -152,13 +146,8 @@ impl OutstandingChanges {
                 let special = KEPT.contains(&path.as_str());
                 let parent = path.parent().filter(|_| !special).ok_or(Code::BadArguments)?;
                 self.look(tree, &parent).ok_or(Code::NoNode)?;
-                let books = self.look(tree, path).ok_or(Code::NoNode)?;
-                compare(*version, books)?;
-                if books.children > 0 {
-                    return Err(Code::NotEmpty);
-                }
-                self.delete(tree, zxid, path);
-                Ok(TxnOp::Delete(path.clone()))
+                compare(*version, self.look(tree, path).ok_or(Code::NoNode)?)?;
+                self.empty(tree, zxid, path)
             }
             Request::SetData { path, data, version } => {
                 let books = self.known(tree, path, *version)?;

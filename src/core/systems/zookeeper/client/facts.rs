@@ -31,7 +31,8 @@ impl Handle {
     /// The session's state, as far as the client knows.
     pub(super) fn facts(&self, now: Micros, clocks: &Clocks) -> Vec<Fact> {
         let (word, clock) = (Piece::Word, clocks.get(ClockKind::Mono));
-        let server = self.server().map(Piece::Client);
+        let at_server =
+            |what| [word(what)].into_iter().chain(self.server().map(Piece::Client)).collect();
         let mut state = match (self.state, self.session) {
             (HandleState::Closed, None) if self.expired => vec![word("expired")],
             (HandleState::Closed, None) => vec![word("not opened yet")],
@@ -40,13 +41,9 @@ impl Handle {
                 vec![word("abandoned while disconnected, so it will time out")]
             }
             (HandleState::Closed, _) => vec![word("closed")],
-            (HandleState::Connected, _) => {
-                [Some(word("connected to")), server].into_iter().flatten().collect()
-            }
-            (_, None) => [Some(word("connecting to")), server].into_iter().flatten().collect(),
-            (HandleState::Connecting(_), _) => {
-                [Some(word("disconnected, trying")), server].into_iter().flatten().collect()
-            }
+            (HandleState::Connected, _) => at_server("connected to"),
+            (_, None) => at_server("connecting to"),
+            (HandleState::Connecting(_), _) => at_server("disconnected, trying"),
             _ => vec![word("disconnected")],
         };
         if let Some(lost) = self.lost.filter(|_| self.state != HandleState::Closed) {

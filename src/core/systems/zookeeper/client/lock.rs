@@ -221,9 +221,8 @@ impl ZooKeeperClient {
     }
 
     fn doubt_all(&mut self, cx: &mut ClientCx) {
-        let locks: Vec<LockId> = self.places.iter().map(|place| place.lock).collect();
-        for lock in locks {
-            cx.doubt(lock, BeliefEnd::Notice);
+        for place in &self.places {
+            cx.doubt(place.lock, BeliefEnd::Notice);
         }
     }
 
@@ -266,15 +265,15 @@ impl ZooKeeperClient {
                     self.set_awaits(attempt.id, false);
                     self.park(attempt.request(RequestPurpose::Create));
                 }
-                _ => self.lose(cx, attempt),
+                _ => self.conclude(cx, attempt, Outcome::Lost),
             }
         }
     }
 
-    /// Fails a step whose znode is gone. The program must start over.
-    pub(super) fn lose(&mut self, cx: &mut Cx<'_, Locks>, attempt: LockAttempt) {
-        self.told(cx, attempt.lock, Outcome::Lost);
-        self.finish(cx, attempt.id, Outcome::Lost);
+    /// Completes an instruction and the pending acquire with the same outcome.
+    pub(super) fn conclude(&mut self, cx: &mut ClientCx, attempt: LockAttempt, outcome: Outcome) {
+        self.told(cx, attempt.lock, outcome);
+        self.finish(cx, attempt.id, outcome);
     }
 
     /// Records the outcome of a pending acquire.
@@ -292,8 +291,7 @@ impl ZooKeeperClient {
     /// Leaves the queue when the program's wait times out.
     fn give_up(&mut self, cx: &mut ClientCx, id: u64) {
         let Some(attempt) = self.attempt(id) else { return };
-        self.told(cx, attempt.lock, Outcome::Timeout);
-        self.finish(cx, id, Outcome::Timeout);
+        self.conclude(cx, attempt, Outcome::Timeout);
         let (lock, place) = (attempt.lock, self.place(attempt.lock));
         (place.before, place.watching, place.fired) = (None, None, false);
         let (znode, unsure) = (place.znode.take(), std::mem::take(&mut place.unsure));

@@ -54,10 +54,7 @@ impl ZooKeeperClient {
                 let open = attempt.request(RequestPurpose::Parent);
                 self.ask(cx, open, request, None);
             }
-            (RequestPurpose::Create, _) => {
-                self.told(cx, lock, Outcome::Refused);
-                self.finish(cx, attempt.id, Outcome::Refused);
-            }
+            (RequestPurpose::Create, _) => self.conclude(cx, attempt, Outcome::Refused),
             (RequestPurpose::Parent, _) => {
                 self.create(cx, attempt, asks(lock, Ask::Acquire, false, None))
             }
@@ -264,8 +261,7 @@ impl ZooKeeperClient {
         if self.place(lock).kept.iter().any(owns) && cx.state.believes(lock) {
             // The client already holds the lock exclusively and keeps it that way.
             cx.hand_token(attempt.task, lock);
-            self.told(cx, lock, Outcome::Ok);
-            return self.finish(cx, attempt.id, Outcome::Ok);
+            return self.conclude(cx, attempt, Outcome::Ok);
         }
         let token = shown(rule, &znode, parent, session);
         // Look up the grant that the client consumes, for testimony only.

@@ -160,7 +160,7 @@ impl ZooKeeperClient {
                 let note = asks(attempt.lock, Ask::Acquire, false, None);
                 self.create(cx, attempt, note);
             }
-            _ => self.lose(cx, attempt),
+            _ => self.conclude(cx, attempt, Outcome::Lost),
         }
     }
 

@@ -84,31 +84,26 @@ impl ZooKeeperClient {
     pub(super) fn send_named(&mut self, cx: &mut ClientCx, task: usize, call: &Call) -> Flow {
         let (lock, parent) = (call.lock, self.parent(call.lock));
         self.named.is_used = true;
-        let (verb, request, ask) = match &call.kind {
+        let (request, ask) = match &call.kind {
             CallKind::Create { prefix, mode } => {
                 self.place(lock).wants = true;
                 let name = self.guid_prefix(cx) + prefix;
                 let (path, data) = (parent.child(&name), "".into());
-                let request = Request::Create { path, data, mode: *mode, stat: false };
-                ("create", request, Some(Ask::Acquire))
+                (Request::Create { path, data, mode: *mode, stat: false }, Some(Ask::Acquire))
             }
             &CallKind::GetChildren { watch } => {
                 let ask = if watch { Ask::WatchAll } else { Ask::List };
-                (
-                    "getChildren",
-                    Request::GetChildren { path: parent, watch, stat: false },
-                    Some(ask),
-                )
+                (Request::GetChildren { path: parent, watch, stat: false }, Some(ask))
             }
             CallKind::Exists { number, watch } => {
                 let path = self.numbered(cx, lock, number);
-                ("exists", Request::Exists { path, watch: *watch }, watch.then_some(Ask::Watch))
+                (Request::Exists { path, watch: *watch }, watch.then_some(Ask::Watch))
             }
             CallKind::Delete { number } => {
                 let path = self.numbered(cx, lock, number);
                 let is_own = |number| self.named.by_number.contains_key(&(lock, number));
                 let ask = number_of(path.name()).is_some_and(is_own).then_some(Ask::Release);
-                ("delete", Request::Delete { path, version: None }, ask)
+                (Request::Delete { path, version: None }, ask)
             }
         };
         if ask == Some(Ask::Release) {
@@ -125,7 +120,7 @@ impl ZooKeeperClient {
             }
             _ => ask.and_then(|ask| asks(lock, ask, true, None)),
         };
-        let number = self.handle.ask(cx, request.clone(), note);
+        let (verb, number) = (request.name(), self.handle.ask(cx, request.clone(), note));
         self.named.open.push(OpenCall { number, task, lock, request, ask, into: call.into });
         self.waiting(cx, verb, None)
     }

@@ -4,13 +4,13 @@ use super::lock::ZooKeeperClient;
 use super::options::Naming;
 use super::state::{LockInstruction, PendingRequest, RequestPurpose};
 use crate::judge::{Ask, Testimony};
-use crate::sim::{Cx, Outcome};
+use crate::sim::Outcome;
 use crate::systems::zookeeper::protocol::Request;
-use crate::systems::{ClientCx, LockStep, Locks, asks};
+use crate::systems::{ClientCx, LockStep, asks};
 
 impl ZooKeeperClient {
     /// Handles a request whose connection broke before the reply.
-    pub(super) fn broken(&mut self, cx: &mut Cx<'_, Locks>, open: PendingRequest) {
+    pub(super) fn broken(&mut self, cx: &mut ClientCx, open: PendingRequest) {
         let lock = open.lock;
         if open.aim == RequestPurpose::Create {
             let lives = self.attempt(open.attempt).is_some();
@@ -25,15 +25,9 @@ impl ZooKeeperClient {
             }
             return;
         };
-        let again = match attempt.word {
-            LockInstruction::Acquire => true,
-            LockInstruction::Release => !self.options.releases_once,
-            _ => false,
-        };
-        if again {
-            return self.park(open);
-        }
         let ask = match attempt.word {
+            LockInstruction::Acquire => return self.park(open),
+            LockInstruction::Release if !self.options.releases_once => return self.park(open),
             LockInstruction::Release => Ask::Release,
             LockInstruction::Renew => Ask::Renew,
             LockInstruction::Step(LockStep::List) => Ask::List,
@@ -48,8 +42,7 @@ impl ZooKeeperClient {
             }
             // The client does not know whether it joined the queue. The acquire ends here.
             Ask::Enter if self.place(lock).wants => {
-                self.told(cx, lock, Outcome::Closed);
-                return self.finish(cx, attempt.id, Outcome::Closed);
+                return self.conclude(cx, attempt, Outcome::Closed);
             }
             _ => {}
         }
