@@ -284,33 +284,26 @@ impl Settings {
 
     /// Splits `KEY.LOCK` into the numeric setting and the lock name.
     fn of_lock<'k>(&self, key: &'k str) -> Option<(&Setting, &'k str)> {
-        let numbers = self
-            .specs
-            .iter()
-            .filter(|s| matches!(s.kind, SettingKind::Number | SettingKind::UpTo(_)));
-        let mut named =
-            numbers.filter_map(|s| Some((s, key.strip_prefix(s.key)?.strip_prefix('.')?)));
-        named.next()
+        let is_number = |s: &&Setting| matches!(s.kind, SettingKind::Number | SettingKind::UpTo(_));
+        let mut numbers = self.specs.iter().filter(is_number);
+        numbers.find_map(|s| Some((s, key.strip_prefix(s.key)?.strip_prefix('.')?)))
     }
 
     /// Sets a number for one lock.
-    fn set_of_lock(&mut self, spec: &Setting, lock: &str, text: &str) -> Result<(), SettingsError> {
+    fn set_of_lock(&mut self, key: &str, text: &str) -> Result<(), SettingsError> {
+        let Some((spec, lock)) = self.of_lock(key) else {
+            let known = instead(key, "settings", self.specs.iter().map(|s| s.key));
+            return Err(SettingsError::Key(format!("no setting `{key}`{known}")));
+        };
         let Some(index) = self.locks.iter().position(|l| l == lock) else {
             let known = list(self.locks.iter().map(String::as_str));
             let message = format!("no lock `{lock}` for {}; the locks are {known}", spec.key);
             return Err(SettingsError::Key(message));
         };
-        match read(spec, text) {
-            Ok(SettingValue::Number(number)) => {
-                self.of_locks.insert((spec.key, index), number);
-                Ok(())
-            }
-            Ok(_) => Ok(()),
-            Err(wanted) => {
-                let key = format!("{}.{lock}", spec.key);
-                Err(SettingsError::Value(format!("found `{text}` for {key}, expected {wanted}")))
-            }
+        if let SettingValue::Number(number) = value_for(key, spec, text)? {
+            self.of_locks.insert((spec.key, index), number);
         }
+        Ok(())
     }
 
     /// Parses and sets all pairs. Presets apply first, so explicit settings override them. Returns
@@ -333,17 +326,9 @@ impl Settings {
     /// The key is unknown or the value is invalid. The message suggests valid keys or values.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), SettingsError> {
         let Some(spec) = self.specs.iter().find(|s| s.key == key) else {
-            if let Some((spec, lock)) = self.of_lock(key) {
-                let spec = *spec;
-                return self.set_of_lock(&spec, lock, text);
-            }
-            let known = instead(key, "settings", self.specs.iter().map(|s| s.key));
-            return Err(SettingsError::Key(format!("no setting `{key}`{known}")));
+            return self.set_of_lock(key, text);
         };
-        let value = read(spec, text).map_err(|wanted| {
-            SettingsError::Value(format!("found `{text}` for {key}, expected {wanted}"))
-        })?;
-        self.values.insert(spec.key, value);
+        self.values.insert(spec.key, value_for(key, spec, text)?);
         let chosen = self.presets.iter().find(|p| p.key == key && p.word == text);
         for (key, text) in chosen.map_or(&[][..], |preset| preset.settings) {
             self.set(key, text)?;
@@ -458,6 +443,11 @@ impl SettingValue {
             _ => None,
         }
     }
+}
+
+fn value_for(key: &str, spec: &Setting, text: &str) -> Result<SettingValue, SettingsError> {
+    let wrong = |wanted| format!("found `{text}` for {key}, expected {wanted}");
+    read(spec, text).map_err(wrong).map_err(SettingsError::Value)
 }
 
 fn read(spec: &Setting, text: &str) -> Result<SettingValue, String> {

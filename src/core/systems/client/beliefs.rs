@@ -54,16 +54,6 @@ pub(super) struct OwnDeadline {
     timer: bool,
 }
 
-impl OwnDeadline {
-    pub(super) fn of(settings: &Settings) -> OwnDeadline {
-        OwnDeadline {
-            clock: settings.clock_kind("client.clock"),
-            margin: settings.duration("client.margin"),
-            timer: settings.choice("deadline.rule") == "timer",
-        }
-    }
-}
-
 impl Default for OwnDeadline {
     fn default() -> OwnDeadline {
         OwnDeadline { clock: ClockKind::Mono, margin: Micros::ZERO, timer: false }
@@ -82,16 +72,6 @@ pub(super) enum OnLoss {
     StopAndUndo,
 }
 
-impl OnLoss {
-    pub(super) fn of(settings: &Settings) -> OnLoss {
-        match settings.choice("renew.failure") {
-            "stop" => OnLoss::Stop,
-            "stop-and-undo" => OnLoss::StopAndUndo,
-            _ => OnLoss::CarryOn,
-        }
-    }
-}
-
 impl ClientState {
     pub(super) fn new(settings: &Settings) -> ClientState {
         let mut state = ClientState::default();
@@ -101,8 +81,16 @@ impl ClientState {
 
     /// Applies new settings. Existing deadlines do not change.
     pub(super) fn configure(&mut self, settings: &Settings) {
-        self.failure = OnLoss::of(settings);
-        self.own = OwnDeadline::of(settings);
+        self.failure = match settings.choice("renew.failure") {
+            "stop" => OnLoss::Stop,
+            "stop-and-undo" => OnLoss::StopAndUndo,
+            _ => OnLoss::CarryOn,
+        };
+        self.own = OwnDeadline {
+            clock: settings.clock_kind("client.clock"),
+            margin: settings.duration("client.margin"),
+            timer: settings.choice("deadline.rule") == "timer",
+        };
     }
 
     /// The clock that the client reads for its own deadlines.

@@ -215,10 +215,7 @@ pub fn parse_word(
             Ok(Op::Read { cell, lock, fence, place: names.local(local), within: within(s)? })
         }
         "write" | "insert" => parse_write(s, names, vocabulary, word),
-        "claim" => {
-            let lock = optional_lock(s, vocabulary)?;
-            Ok(Op::Claim { lock, within: within(s)? })
-        }
+        "claim" => Ok(Op::Claim { lock: optional_lock(s, vocabulary)?, within: within(s)? }),
         "begin" => Ok(Op::Begin),
         "abort" => Ok(Op::Abort),
         _ => parse_job(s, names, &mut vocabulary.jobs),

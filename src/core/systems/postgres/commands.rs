@@ -98,7 +98,7 @@ impl Server {
     fn wait(&mut self, cx: &mut Cx<'_, Locks>, index: usize, session: SessionId) {
         self.cancel_session_timers(cx, session);
         self.connections[index].waits = true;
-        let client = self.connections[index].client;
+        let Connection { id, client, .. } = self.connections[index];
         if let Command::Lock(hold, patience) = self.connections[index].inbox[0].command {
             let why = self.obstacle(cx, (client, session), hold.lock);
             cx.note(Testimony::Queue(hold.lock, client, why));
@@ -107,17 +107,8 @@ impl Server {
             }
         } else {
             let other = self.db.blockers(session).first().and_then(|other| self.client_of(*other));
-            let meaning = Report::Waits(
-                WaitFor::Row,
-                self.connections[index].id,
-                client,
-                other.into_iter().collect(),
-            );
-            report(
-                cx,
-                client,
-                OwnEvent { other, report: meaning.sealed(), ..events::ROW_WAIT.event() },
-            );
+            let meaning = Report::Waits(WaitFor::Row, id, client, Vec::from_iter(other)).sealed();
+            report(cx, client, OwnEvent { other, report: meaning, ..events::ROW_WAIT.event() });
         }
         let delay = self.settings.duration("postgres.deadlock_timeout");
         self.set_timer(cx, Alarm::Deadlock(session), delay);

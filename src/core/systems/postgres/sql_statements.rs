@@ -293,14 +293,10 @@ impl<'a> TableParser<'a> {
         let mut values = Vec::new();
         for (index, column) in columns.into_iter().enumerate() {
             if index > 0 && !s.accept(",") {
-                match index < named {
-                    true => {
-                        return Err(
-                            s.expected(&format!("`,` and a value for `{}`", self.columns[column]))
-                        );
-                    }
-                    false => break,
+                if index >= named {
+                    break;
                 }
+                return Err(s.expected(&format!("`,` and a value for `{}`", self.columns[column])));
             }
             if !s.accept_keyword("DEFAULT") {
                 values.push((column, self.expression(s, &[], None)?));

@@ -118,11 +118,7 @@ impl Executor<'_> {
     }
 
     fn project(&mut self, list: &[Expr], row: &[Value]) -> Step<Row> {
-        let mut values = Vec::new();
-        for expr in list {
-            values.push(expr(self, row)?);
-        }
-        Ok(values)
+        list.iter().map(|expr| expr(self, row)).collect()
     }
 
     fn passes(&mut self, filter: Option<&Expr>, row: &[Value]) -> Step<bool> {
