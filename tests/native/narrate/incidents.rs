@@ -214,7 +214,7 @@ fn a_scripts_yes_is_no_refusal() {
     let name = "yes-is-called-a-refusal.md";
     let sends = |who| format!("{who} line 2 EVAL \"…\" 1 lock 7 → ok; reply 1");
     assert_verdict(name, &[], &[&sends("A"), &sends("B"), "deletes Client A's lock"], &["failed"]);
-    assert_log(name, &["Client B's call ends in “ok”"], &["was refused", "had not freed"]);
+    assert_log(name, &["two holders at once"], &["was refused", "had not freed"]);
 }
 
 #[test]

@@ -129,12 +129,12 @@ fn a_client_that_declares_its_lock_lost_believes_no_more_and_the_service_is_told
     client.on.insert("lost".into(), vec!["write x = 1".into()]);
     assert!(!kinds(&handled.run(), "client-a").contains(&"handle"));
     // The section is torn: it was dropped with a pending write that never happens.
-    let torn = Case::new(&[("x", 0), ("y", 0)]).client(
-        "client-a",
-        "0s",
-        "acquire; write x = 1; if ok goto out; write y = 1; out:; give-up",
-    );
-    assert_eq!(torn.verdict().torn_sections, 1);
+    let torn = |rest: &str| {
+        let program = format!("acquire; write x = 1; {rest}");
+        Case::new(&[("x", 0), ("y", 0)]).client("client-a", "0s", &program).verdict().torn_sections
+    };
+    assert_eq!(torn("give-up; work 100s; write y = 1"), 1);
+    assert_eq!(torn("if ok goto out; write y = 1; out:; give-up"), 0);
 }
 
 #[test]
