@@ -49,7 +49,7 @@ pub(crate) fn has_late_write(events: &[Event<Testimony>]) -> bool {
             Some(Testimony::Begin(section)) if holders.contains(&event.node) => {
                 locked.insert(*section)
             }
-            Some(Testimony::Close(section, _)) if locked.contains(section) => {
+            Some(Testimony::Close(section, ..)) if locked.contains(section) => {
                 closed.insert(*section)
             }
             note => {

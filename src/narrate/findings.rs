@@ -326,7 +326,7 @@ impl Narrator<'_> {
         }
         let written = and(&written);
         let closed = self.events_to(event).find_map(|e| match e.note() {
-            Some(Testimony::Close(of, why)) if *of == section => Some(*why),
+            Some(Testimony::Close(of, why, _)) if *of == section => Some(*why),
             _ => None,
         });
         if closed == Some(SectionEnd::Undone) {

@@ -23,7 +23,7 @@ mod waits;
 use super::corruption::History;
 use super::data::{Data, Measure};
 use super::grants::Grants;
-use super::ids::{Access, CellId, Cells, Grant, LockId, RowId, Section, Token};
+use super::ids::{Access, CellId, Cells, Grant, LockId, RowId, Section, Targets, Token};
 use super::queue_state::QueueState;
 use super::read_sets::{Basis, ReadSets};
 use super::report::Report;
@@ -175,7 +175,14 @@ impl Judge {
             &Testimony::Job { section, job, subject, writes } => {
                 self.name_job((id, at), section, Work { job, subject }, writes);
             }
-            Testimony::Close(section, why) => self.close_section(id, at, *section, *why),
+            &Testimony::Close(section, why, left) => {
+                if let Some(left) = left {
+                    let to_come = &mut self.sections.state(section).to_come;
+                    *to_come =
+                        if to_come.meets(Targets::TASK) { left.with(Targets::TASK) } else { left };
+                }
+                self.close_section(id, at, section, why);
+            }
             Testimony::Own(own) => {
                 if let (Some(report), Some(hears)) = (&own.report, self.setup.hears) {
                     (hears.report)(self, Heard { id, at, node, msg }, &report.0);

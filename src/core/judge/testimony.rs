@@ -14,7 +14,7 @@
 
 use std::rc::Rc;
 
-use super::ids::{CellId, Grant, LockId, Section, Token};
+use super::ids::{CellId, Grant, LockId, Section, Targets, Token};
 use super::own_event::{EventMeaning, OwnEvent};
 use super::terms::{
     Ask, Ballot, BeliefEnd, Mode, Operation, Reason, Rejection, Seat, SectionEnd, ServerRole,
@@ -102,7 +102,8 @@ pub enum Testimony {
     #[allow(missing_docs, reason = "said above")]
     Job { section: Section, job: u16, subject: Subject, writes: bool },
     /// A section ends.
-    Close(Section, SectionEnd),
+    /// One that is cut short after a branch says again what it had still to write.
+    Close(Section, SectionEnd, Option<Targets>),
     /// A client sends a read.
     Read(Operation),
     /// A client sends a write.
@@ -413,7 +414,7 @@ impl Testimony {
             Testimony::Session(state) => [*state as i64, 0, 0],
             Testimony::Check(_, holds, _) => [i64::from(*holds), 0, 0],
             Testimony::Doubt(_, why) => [*why as i64, 0, 0],
-            Testimony::Close(section, why) => [i64::from(section.number), *why as i64, 0],
+            Testimony::Close(section, why, _) => [i64::from(section.number), *why as i64, 0],
             Testimony::Begin(section) => [i64::from(section.number), 0, 0],
             Testimony::Job { job, .. } => [i64::from(*job), 0, 0],
             Testimony::Write(op, write) | Testimony::Accept(op, write, ..) => at(op, write.value),

@@ -8,7 +8,7 @@ use super::domain::{ConnId, CrashKind, Domain, EventId, MsgId, ProcId};
 use super::insides::Insides;
 use super::kernel::Kernel;
 use super::process::{TaskState, Waiting};
-use super::program::{Instr, Outcome, Pc, Trigger};
+use super::program::{Instr, Line, Outcome, Pc, Trigger};
 use super::queue::Due;
 use super::record::{Causes, Sink, What};
 use super::rng::{Purpose, keyed};
@@ -288,6 +288,11 @@ impl<D: Domain> Cx<'_, D> {
     /// The line that a task of this process is executing.
     pub fn pc(&self, task: usize) -> Pc {
         self.kernel.procs[usize::from(self.me.0)].tasks[task].pc
+    }
+
+    /// A task's program.
+    pub fn lines(&self, task: usize) -> &[Line<D::Op>] {
+        &self.kernel.plan.procs[usize::from(self.me.0)].tasks[task].lines
     }
 
     /// The locals of this process.

@@ -105,7 +105,7 @@ impl LaneSpans {
                         self.sections.push(Stretch { node, event: id, from, to, ended: None });
                     }
                 }
-                Some(Testimony::Close(section, _)) => {
+                Some(Testimony::Close(section, ..)) => {
                     close(&mut self.sections, open.remove(section), event.at, id);
                 }
                 _ => {}

@@ -22,7 +22,7 @@ pub(crate) fn is_logged(run: &Run, id: EventId) -> bool {
         Some(Testimony::Answer(_, _, outcome) | Testimony::Told(_, outcome, _)) => {
             outcome.unknown()
         }
-        Some(Testimony::Close(_, why)) => *why == SectionEnd::Aborted,
+        Some(Testimony::Close(_, why, _)) => *why == SectionEnd::Aborted,
         Some(Testimony::Line(..)) => !Narrator::of(run).expired_waiters(id).is_empty(),
         // This line explains why the program has no further lines.
         None => matches!(event.what, What::End(_)),

@@ -111,7 +111,7 @@ impl Narrator<'_> {
             Testimony::Job { job, subject, .. } => {
                 format!("{me} starts {}.", self.work(*job, *subject))
             }
-            Testimony::Close(section, why) => {
+            Testimony::Close(section, why, _) => {
                 let noun = self.run.names().wording.lock;
                 close(&me, section.number, *why, noun, || self.went_down(node, id))
             }

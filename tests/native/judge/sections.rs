@@ -421,3 +421,17 @@ fn a_crash_after_the_undo_leaves_a_section_reverted() {
     case("sleep 5s; write x = 0").expect("torn_sections == 1");
     case("write z = 0; sleep 5s; write x = 0").expect("torn_sections == 1");
 }
+
+#[test]
+fn a_crash_after_a_branch_tears_the_section_only_if_that_way_has_a_write() {
+    for (branch, torn) in [
+        ("if y == 1; write y = 2; end; sleep 5s", 0),
+        ("if y == 0; sleep 5s; write y = 2; end", 1),
+        ("if y == 1; sleep 1s; else; sleep 5s; write y = 2; end", 1),
+        ("if y == 0; sleep 5s; else; write y = 2; end", 0),
+    ] {
+        let case = Case::new(&[("x", 0), ("y", 0)]).edits("at 3s kill client-a");
+        let case = case.client("client-a", "0s", &format!("write x = 1; read y; {branch}"));
+        assert_eq!(case.verdict().torn_sections, torn, "{branch}");
+    }
+}

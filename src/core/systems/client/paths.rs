@@ -1,5 +1,7 @@
 //! Follows a program's control flow, to tell the judge what a task means to do next.
 
+use std::ops::Range;
+
 use super::guards::sets;
 use super::operations::{Declaration, Op};
 use crate::judge::{Access, Ask, CellId, LockId, Retry, Targets};
@@ -367,6 +369,25 @@ fn link_task(lines: &mut [Line<Op>], is_shared: &dyn Fn(usize) -> bool) {
             _ => {}
         }
     }
+}
+
+/// What a task has still to write in its section, if it has passed a branch on the lines since its
+/// last write. At that write, the branch may have been open.
+pub(super) fn writes_left(
+    lines: &[Line<Op>],
+    passed: Range<usize>,
+    locals: &[i64],
+) -> Option<Targets> {
+    let pc = passed.end;
+    lines.get(passed)?.iter().find(|line| matches!(line.instr, Instr::If(..)))?;
+    let (ends, onward) =
+        (section_ends(lines), Vec::from_iter((0..lines.len()).map(|at| onward(lines, at))));
+    let is_over = |at: usize| ends.get(at) != Some(&false);
+    // The line before may be a read that is still under way.
+    let fixed = fixed_tests(lines, pc - 1, &is_over, &|_| false);
+    let jumps = |at| Some(fixed.iter().any(|(own, test)| *own == at && test.eval(locals) != 0));
+    let way = way_ahead(lines, &onward, pc, &is_over, &jumps);
+    Some(way.into_iter().fold(Targets::NONE, |all, at| all.with(target(&lines[at].instr))))
 }
 
 /// The first branches after a line that the locals at that line decide, with their conditions.

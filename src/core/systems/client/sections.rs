@@ -1,5 +1,6 @@
 //! Section tracking for each task of a client: held locks, current section and known cell versions.
 
+use super::paths::writes_left;
 use crate::judge::{CellId, LockId, Section, SectionEnd, Subject, Targets, Testimony};
 use crate::sim::Cx;
 use crate::systems::Locks;
@@ -388,7 +389,13 @@ impl OpenSection {
     fn close(&mut self, cx: &mut Cx<'_, Locks>, why: SectionEnd) {
         if self.closed.is_none() {
             self.closed = Some(why);
-            cx.note(Testimony::Close(self.name, why));
+            let is_cut = matches!(why, SectionEnd::Crashed | SectionEnd::Dropped);
+            let last =
+                self.written.last().filter(|w| is_cut && w.site.0 == usize::from(self.name.task));
+            let left = last.and_then(|&Written { site: (task, pc), .. }| {
+                writes_left(cx.lines(task), pc..cx.pc(task), cx.locals())
+            });
+            cx.note(Testimony::Close(self.name, why, left));
         }
     }
 }

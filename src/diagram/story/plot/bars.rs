@@ -125,7 +125,7 @@ impl Plot<'_> {
         for (id, event) in (0..).map(EventId).zip(&self.run.record.events) {
             let node = event.node;
             match event.note() {
-                Some(Testimony::Close(section, _)) => _ = closed.insert(node, (*section, id)),
+                Some(Testimony::Close(section, ..)) => _ = closed.insert(node, (*section, id)),
                 Some(Testimony::Believe(..)) => _ = closed.remove(&node),
                 Some(Testimony::Write(op, _) | Testimony::Read(op)) => {
                     let Some((section, since)) = closed.get_mut(&node) else { continue };
