@@ -9,7 +9,7 @@ use lockscope_state::stage::Puzzle;
 use lockscope_state::strings;
 
 use crate::comparison::Comparison;
-use crate::free_caption::free_caption;
+use crate::free_caption::{FreeCaption, free_caption};
 use crate::last_action::last_action;
 use crate::mode::Mode;
 use crate::play::Play;
@@ -32,13 +32,6 @@ pub struct Words {
     pub is_written: bool,
 }
 
-impl Words {
-    /// A generated caption, and nothing else.
-    pub(crate) fn of(caption: Caption) -> Words {
-        Words { action: String::new(), caption, prompt: String::new(), is_written: false }
-    }
-}
-
 /// Whether a link's only note says that newer rules leave its run as it was.
 fn only_rules_differ(notes: &[String]) -> bool {
     let [note] = notes else { return false };
@@ -49,7 +42,8 @@ fn only_rules_differ(notes: &[String]) -> bool {
 pub fn words(play: &Play) -> Words {
     let state = &play.state;
     if play.comparison().is_some() {
-        return Words { is_written: true, ..Words::of(Comparison::caption()) };
+        let caption = Comparison::caption();
+        return Words { action: String::new(), caption, prompt: String::new(), is_written: true };
     }
     // A teacher's link to a stop must still show the teacher's words.
     if let Some(stop) = play.reached_stop().filter(|_| only_rules_differ(state.page.link_notes())) {
@@ -60,12 +54,17 @@ pub fn words(play: &Play) -> Words {
     }
     if !state.page.link_notes().is_empty() {
         let (title, text) = (strings::LINK_TITLE.into(), state.page.link_notes().join(" "));
-        return Words::of(Caption { tone: Tone::Calm, title, text });
+        return Words {
+            action: String::new(),
+            caption: Caption { tone: Tone::Calm, title, text },
+            prompt: String::new(),
+            is_written: false,
+        };
     }
     if let Some(stop) = play.reached_stop().filter(|_| !state.stage.stepped()) {
         return of_stop(play, stop);
     }
-    let Words { mut action, mut caption, .. } = free_caption(state);
+    let FreeCaption { mut action, mut caption } = free_caption(state);
     if let Some(beat) = state.stage_beat() {
         let is_written = beat.millis.is_some() || !beat.caption.text.is_empty();
         let words = Words { action, caption, prompt: String::new(), is_written };

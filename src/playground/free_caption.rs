@@ -5,20 +5,27 @@ use lockscope_cluster::{Caption, Situation};
 use lockscope_narrate::Tone;
 use lockscope_state::State;
 
-use crate::caption::Words;
 use crate::last_action::last_action;
+
+/// A caption, and the learner's last action, which is shown before the caption's title.
+pub(crate) struct FreeCaption {
+    /// Empty if there is no action, or if the action itself is used as the title.
+    pub action: String,
+    pub caption: Caption,
+}
 
 /// Builds the caption for the playhead's position. Returns the state's ordinary caption if the
 /// learner has just stepped or has done nothing yet, or if the current beat has its own text.
-pub(crate) fn free_caption(state: &State) -> Words {
+pub(crate) fn free_caption(state: &State) -> FreeCaption {
+    let without_action = |caption| FreeCaption { action: String::new(), caption };
     // After a step, the caption explains the diagram row that the step reached.
     if state.stage.stepped() {
-        return Words::of(state.caption());
+        return without_action(state.caption());
     }
     let is_written = state.stage_beat().is_some_and(|beat| !beat.caption.text.is_empty())
         || state.written_beat().is_some();
     let Some(action) = last_action(state).filter(|_| !is_written) else {
-        return Words::of(state.caption());
+        return without_action(state.caption());
     };
     let Situation { outcome, depends_on_settings, fault, holders, is_handover, has_stale_holder } =
         state.show().cluster().situation(state.head().moment(), action.since);
@@ -34,5 +41,5 @@ pub(crate) fn free_caption(state: &State) -> Words {
             (String::new(), Caption { tone, title: action.words, text })
         }
     };
-    Words { action, ..Words::of(caption.and(&holders)) }
+    FreeCaption { action, caption: caption.and(&holders) }
 }
