@@ -435,3 +435,22 @@ fn a_crash_after_a_branch_tears_the_section_only_if_that_way_has_a_write() {
         assert_eq!(case.verdict().torn_sections, torn, "{branch}");
     }
 }
+
+#[test]
+fn a_crash_at_the_first_line_of_an_else_follows_the_branches_in_it() {
+    for (inner, torn) in [("y == 5", 0), ("y == 0", 1)] {
+        let rest = format!("else; work 1s; if {inner}; write y = 1; end; end");
+        let program = format!("write x = 1; read y; if y == 1; sleep 1s; {rest}");
+        let case = Case::new(&[("x", 0), ("y", 0)]).client("client-a", "0s", &program);
+        assert_eq!(case.edits("kill client-a before work#1").verdict().torn_sections, torn);
+    }
+}
+
+#[test]
+fn another_tasks_read_is_not_behind_a_value_from_another_cell() {
+    Case::new(&[("x", 0), ("y", 0)])
+        .client("client-a", "0s", "read y; sleep 3s; read x; write x = y")
+        .task("client-a", "watcher", "read x as seen")
+        .client("client-b", "500ms", "write x = 5")
+        .expect("lost_updates == 0");
+}

@@ -382,3 +382,11 @@ fn a_waiter_gets_a_lease_whose_expiry_a_late_request_has_noticed() {
         .edits("at 900ms pause lock-service for 12s");
     assert_eq!((case.verdict().grants, case.verdict().stalled), (2, 0));
 }
+
+#[test]
+fn a_watchdog_that_is_switched_on_later_counts_its_failures() {
+    let case = Case::new(&[]).system("redis");
+    case.client("client-a", "0s", "sleep 1s; acquire; sleep 45s; release")
+        .edits("at 500ms set lock.watchdog on; at 2s power-off redis-a")
+        .expect("renewal_failures >= 1");
+}

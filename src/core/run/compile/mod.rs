@@ -112,7 +112,8 @@ impl Builder<'_> {
         }
         let settings = Rc::new(settings);
         let mut setup = setup(system, &initial, conditions, &vocabulary, &programs);
-        setup.renews |= system.renews_itself(&settings);
+        setup.renews |= system.renews_itself(&settings)
+            || settings_then.iter().any(|later| system.renews_itself(&later.2));
         names.jobs = vocabulary.jobs.clone();
         let (procs, actors) =
             self.procs(system, &settings, &names, &vocabulary, &programs, &initial);

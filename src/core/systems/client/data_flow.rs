@@ -71,8 +71,10 @@ fn walk(lines: &mut [Line<Op>], first: Origins, cells: usize) -> Origins {
                     now[*place] = Origin { cells: Cells::one(*cell), reads: line_bit(pc) };
                     put[*place].join(now[*place]);
                 }
-                Instr::Call(Op::Write { value, condition, template, reads, .. }) => {
-                    Origin { cells: template.from, reads: *reads } = of(value, 0, &now);
+                Instr::Call(Op::Write { cell, value, condition, template, reads, .. }) => {
+                    let origin = of(value, 0, &now);
+                    template.from = origin.cells;
+                    *reads = if origin.cells.has(*cell) { origin.reads } else { 0 };
                     if let Some(Condition::Cells(expr)) = condition.as_deref() {
                         template.from.join(of(expr, cells, &now).cells);
                     }

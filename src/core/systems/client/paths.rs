@@ -383,8 +383,9 @@ pub(super) fn writes_left(
     let (ends, onward) =
         (section_ends(lines), Vec::from_iter((0..lines.len()).map(|at| onward(lines, at))));
     let is_over = |at: usize| ends.get(at) != Some(&false);
-    // The line before may be a read that is still under way.
-    let fixed = fixed_tests(lines, pc - 1, &is_over, &|_| false);
+    // A call on the line before may still be under way. Any other line may end another branch.
+    let is_after_call = matches!(lines[pc - 1].instr, Instr::Call(_)) || pc == lines.len();
+    let fixed = fixed_tests(lines, pc - usize::from(is_after_call), &is_over, &|_| false);
     let jumps = |at| Some(fixed.iter().any(|(own, test)| *own == at && test.eval(locals) != 0));
     let way = way_ahead(lines, &onward, pc, &is_over, &jumps);
     Some(way.into_iter().fold(Targets::NONE, |all, at| all.with(target(&lines[at].instr))))
