@@ -3,6 +3,7 @@
 //! Several panels request the same position. With fifty clients, a world is too large to rebuild
 //! for each panel.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use lockscope_core::run::Run;
@@ -10,7 +11,6 @@ use lockscope_core::sim::{EventId, ProcId, World};
 use lockscope_core::systems::Locks;
 use lockscope_narrate::{self as narrate, NodeReport};
 
-use super::shown_run::ShownRun;
 use crate::stage::Playhead;
 
 /// The cache size: the current position, its predecessor, and the same pair from the previous step.
@@ -18,7 +18,7 @@ const KEPT: usize = 4;
 
 /// A cached world, with each node's knowledge and a summary.
 #[derive(Clone, Debug)]
-pub(super) struct Moment {
+struct Moment {
     head: Playhead,
     world: Rc<World<Locks>>,
     /// The position lies between two events, so simulation must not resume from this world.
@@ -28,16 +28,22 @@ pub(super) struct Moment {
     summary: Option<Rc<str>>,
 }
 
-impl ShownRun {
+/// The most recently requested moments of one run, newest last.
+#[derive(Clone, Default, Debug)]
+pub struct Moments {
+    kept: RefCell<Vec<Moment>>,
+}
+
+impl Moments {
     /// The world at a playhead position.
-    pub fn world(&self, head: Playhead) -> Rc<World<Locks>> {
-        self.with_moment(head, |moment| moment.world.clone())
+    pub fn world(&self, run: &Run, head: Playhead) -> Rc<World<Locks>> {
+        self.at(run, head, |moment| moment.world.clone())
     }
 
     /// A node's knowledge at a playhead position.
-    pub fn knows(&self, head: Playhead, node: ProcId) -> Rc<NodeReport> {
-        self.with_moment(head, |moment| {
-            let made = || Rc::new(narrate::node_report(&self.run, &moment.world, node));
+    pub fn knows(&self, run: &Run, head: Playhead, node: ProcId) -> Rc<NodeReport> {
+        self.at(run, head, |moment| {
+            let made = || Rc::new(narrate::node_report(run, &moment.world, node));
             match moment.knows.get_mut(usize::from(node.0)) {
                 Some(known) => known.get_or_insert_with(made).clone(),
                 None => made(),
@@ -45,22 +51,22 @@ impl ShownRun {
         })
     }
 
-    /// A one-sentence summary of the situation at a playhead position.
-    pub fn summary(&self, head: Playhead) -> Rc<str> {
-        self.with_moment(head, |moment| {
-            let made = || narrate::summary(&self.run, &moment.world).into();
-            moment.summary.get_or_insert_with(made).clone()
+    /// A summary of the situation at a playhead position.
+    pub fn summary(&self, run: &Run, head: Playhead) -> Rc<str> {
+        self.at(run, head, |moment| {
+            let world = &moment.world;
+            moment.summary.get_or_insert_with(|| narrate::summary(run, world).into()).clone()
         })
     }
 
-    fn with_moment<T>(&self, head: Playhead, take: impl FnOnce(&mut Moment) -> T) -> T {
-        let mut kept = self.moments.borrow_mut();
+    fn at<T>(&self, run: &Run, head: Playhead, take: impl FnOnce(&mut Moment) -> T) -> T {
+        let mut kept = self.kept.borrow_mut();
         let known = kept.iter().position(|moment| moment.head == head);
         let mut moment = match known {
             Some(place) => kept.remove(place),
             None => {
-                let (world, between) = made(&self.run, head, &kept);
-                let knows = vec![None; self.run.names().nodes.len()];
+                let (world, between) = made(run, head, &kept);
+                let knows = vec![None; run.names().nodes.len()];
                 Moment { head, world: Rc::new(world), between, knows, summary: None }
             }
         };

@@ -1,5 +1,6 @@
 //! The shown run and its derived display data: stops, beats, questions and the diagram.
 
+use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -8,8 +9,8 @@ use lockscope_cluster::Cluster;
 use lockscope_core::judge::{Finding, IntervalKind, Judgement};
 use lockscope_core::run::event::{self, Weight};
 use lockscope_core::run::{self, Edit, Names, NodeKind, Run};
-use lockscope_core::sim::{EventId, Micros, What, sort, sort_by_key};
-use lockscope_core::systems::Registry;
+use lockscope_core::sim::{EventId, Micros, ProcId, What, World, sort, sort_by_key};
+use lockscope_core::systems::{Locks, Registry};
 use lockscope_diagram as diagram;
 use lockscope_diagram::{Picture, StoryLayout, StoryRows, StoryView};
 use lockscope_lesson::{Lesson, Predict, anchor};
@@ -18,7 +19,7 @@ use lockscope_player as player;
 use lockscope_player::Wait;
 
 use super::live_verdict::LiveVerdict;
-use super::moment_cache::Moment;
+use super::moment_cache::Moments;
 use crate::stage::{Playhead, StepSize};
 use crate::strings;
 
@@ -75,8 +76,7 @@ pub struct ShownRun {
     cluster: Rc<OnceCell<Rc<Cluster>>>,
     waits: OnceCell<Vec<(u32, Wait)>>,
     rows: OnceCell<Vec<(EventId, EventId)>>,
-    /// The most recently requested moments, newest last.
-    pub(super) moments: RefCell<Vec<Moment>>,
+    moments: Moments,
     explained: OnceCell<Rc<narrate::Explained>>,
     live_verdict: RefCell<LiveVerdict>,
 }
@@ -148,7 +148,7 @@ impl ShownRun {
             cluster: Rc::default(),
             waits: OnceCell::new(),
             rows: OnceCell::new(),
-            moments: RefCell::default(),
+            moments: Moments::default(),
             explained: OnceCell::new(),
             live_verdict: RefCell::default(),
         })
@@ -211,6 +211,21 @@ impl ShownRun {
         head.event.map_or(0, |e| self.stops.partition_point(|s| *s <= e))
     }
 
+    /// The world at the playhead.
+    pub fn world(&self, head: Playhead) -> Rc<World<Locks>> {
+        self.moments.world(&self.run, head)
+    }
+
+    /// A node's knowledge at the playhead.
+    pub fn knows(&self, head: Playhead, node: ProcId) -> Rc<narrate::NodeReport> {
+        self.moments.knows(&self.run, head, node)
+    }
+
+    /// A one-sentence summary of the situation at the playhead.
+    pub fn summary(&self, head: Playhead) -> Rc<str> {
+        self.moments.summary(&self.run, head)
+    }
+
     /// [`Self::result`] with its explanation and evidence. That simulates the run again for each
     /// fault, so call it only to show them.
     pub fn explained(&self, head: Playhead) -> Option<Rc<narrate::Explained>> {
@@ -250,15 +265,22 @@ impl ShownRun {
         sent.or_else(|| arrived.find(|(_, delivered)| *delivered == event)).map(|(id, _)| id)
     }
 
+    fn list(&self, size: StepSize) -> Cow<'_, [u32]> {
+        match size {
+            StepSize::Beat => self.beat_events().into(),
+            StepSize::Event => self.stops.as_slice().into(),
+            StepSize::Decision => self.decisions.as_slice().into(),
+        }
+    }
+
     /// The playhead after one step.
     pub fn stepped(&self, head: Playhead, size: StepSize, forward: bool) -> Playhead {
-        let list = match size {
-            StepSize::Beat => &self.beat_events(),
-            StepSize::Event => &self.stops,
-            StepSize::Decision => &self.decisions,
-        };
+        let list = self.list(size);
         if forward {
-            let next = list.get(list.partition_point(|stop| Some(*stop) <= head.event));
+            let next = match head.event {
+                None => list.first(),
+                Some(e) => list.get(list.partition_point(|s| *s <= e)),
+            };
             return next.map_or_else(|| self.end(), |e| self.head(Some(*e)));
         }
         // Also from between two stops, a step back lowers the step number.
@@ -278,10 +300,13 @@ fn first(errors: &[run::ScenarioError], edits: &[String]) -> (usize, String) {
         [key, index, ..] if key == "edits" => index.parse().unwrap_or(usize::MAX),
         _ => usize::MAX,
     };
-    if index >= edits.len() {
-        return (index, error.to_string());
-    }
-    (index, strings::at_character(error.place.at + 1, &error.message))
+    let known = index < edits.len();
+    let words = if known {
+        strings::at_character(error.place.at + 1, &error.message)
+    } else {
+        error.to_string()
+    };
+    (index, words)
 }
 
 /// Runs a variant with these edits.
