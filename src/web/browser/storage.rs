@@ -184,7 +184,8 @@ fn take_over(key: &str, to: &Dispatcher) {
 fn write(state: &State, to: &Dispatcher) {
     let (was, kept) = (keeping(), state.to_keep(tabs()[0]));
     let all = with_store(|store, local| {
-        let dated = store.with_dated_answers(&state.saved_key(), kept.clone(), browser::now());
+        let dated =
+            store.with_dated_answers(&state.saved_key(), kept.clone(), js_sys::Date::now() as u64);
         store.keep(local, &state.saved_key(), &dated)
     });
     // Also dispatch when the storage status changes, so that the page shows the warning.
