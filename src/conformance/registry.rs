@@ -22,7 +22,7 @@ pub fn deviations() -> impl Iterator<Item = &'static str> {
 ///
 /// The lines go to the last listed system whose client they call, or else to the first system.
 pub fn run_shell(lines: &[&str]) -> Vec<ShellOutput> {
-    // A command can also stand in `$(…)`, in a pipe or in a loop.
+    // A command can also be inside `$(…)`, a pipe or a loop.
     let commands = lines.iter().flat_map(|line| line.split(['(', '|', ';']));
     let programs = commands.filter_map(|one| one.split_whitespace().find(|word| *word != "do"));
     let programs = Vec::from_iter(programs);
